@@ -82,32 +82,8 @@ func (s *Server) Runs(lines ...string) bool {
 	return slices.ContainsFunc(s.Commands(), func(c settings.Command) bool { return Is(&c, lines...) })
 }
 
-// Is reports whether a command is one of some lines, such as "mysql change master". The first word of a line is a pattern of the program.
-// The others follow each other in this order, in any case, among the words of its arguments and its input.
-func Is(c *settings.Command, lines ...string) bool {
-	words := c.Words
-	if at := slices.Index(words, "--"); at > 0 && at+1 < len(words) && c.Program() == "kubectl" || words[0] == settings.ImageEntrypoint && len(words) > 1 {
-		words = words[at+1:]
-		words = slices.DeleteFunc(slices.Clone(words), func(word string) bool { return word == settings.ImageEntrypoint })
-	}
-	return len(words) > 0 && slices.ContainsFunc(lines, func(line string) bool {
-		program, rest, _ := strings.Cut(line, " ")
-		if !matchesAny([]string{program}, path.Base(words[0])) {
-			return false
-		}
-		wanted := tokens(rest)
-		for _, token := range tokens(strings.Join(words[1:], " ") + " " + c.Input) {
-			if len(wanted) > 0 && matchesAny(wanted[:1], token) {
-				wanted = wanted[1:]
-			}
-		}
-		return len(wanted) == 0
-	})
-}
-
-func tokens(text string) []string {
-	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return strings.ContainsRune(" \t\n;,=(){}\"'", r) })
-}
+// Is is settings.Command.Is.
+func Is(c *settings.Command, lines ...string) bool { return c.Is(lines...) }
 
 // withScripts adds to a client's input the files of statements that it is given, as in mongosh /init.js.
 func withScripts(c settings.Command, files settings.View) settings.Command {

@@ -63,7 +63,7 @@ func (s *Server) words(lines, behind []string) []string {
 			continue
 		}
 		last := ""
-		for _, word := range tokens(strings.ReplaceAll(strings.Join(c.Words[1:], " ")+" "+c.Input, `\`, " ")) {
+		for _, word := range settings.Tokens(strings.ReplaceAll(strings.Join(c.Words[1:], " ")+" "+c.Input, `\`, " ")) {
 			if word = strings.Trim(word, ":[]"); word == "" {
 				continue
 			}
@@ -125,7 +125,8 @@ func (s *Server) Touches(names ...string) bool {
 			}
 		}
 	}
-	return slices.ContainsFunc(s.PodCommands(), func(c settings.Command) bool { return slices.ContainsFunc(c.Words, named) })
+	script := s.podScript()
+	return script.Runs(names...) || slices.ContainsFunc(names, script.Touches)
 }
 
 func (e *evaluation) readOnly(args []string) any {
@@ -141,22 +142,20 @@ func (e *evaluation) readOnly(args []string) any {
 }
 
 func (e *evaluation) asks(texts []string) any {
-	var words []string
-	for _, c := range e.PodCommands() {
-		words = append(words, c.Words...)
+	probe := e.Container.ReadinessProbe
+	script := append(e.podScript(), settings.ScriptOf(Probed(e.member.Pod, e.Container, probe))...)
+	if probe != nil && probe.HTTPGet != nil {
+		script = append(script, settings.Get(probe.HTTPGet.Path)...)
 	}
-	if p := e.Container.ReadinessProbe; p != nil && p.HTTPGet != nil {
-		words = append(words, p.HTTPGet.Path)
-	} else if p != nil && p.Exec != nil && len(p.Exec.Command) > 0 {
-		for _, way := range e.member.Runs(e.Container.Name, p.Exec.Command) {
-			for _, c := range way.Commands {
-				words = append(words, c.Words...)
-			}
-		}
-	}
-	return slices.ContainsFunc(words, func(word string) bool {
-		return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(strings.ToLower(word), text) })
+	return slices.ContainsFunc(texts, func(text string) bool {
+		return slices.ContainsFunc(script.Acting(), func(c *settings.Command) bool {
+			return strings.Contains(strings.ToLower(c.Line()), text)
+		})
 	})
+}
+
+func (s *Server) podScript() settings.Script {
+	return settings.ScriptOf([]*settings.Way{{Commands: s.PodCommands()}})
 }
 
 func (e *evaluation) inEachWay(args []string) any {

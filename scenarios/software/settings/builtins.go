@@ -1,9 +1,7 @@
 package settings
 
 import (
-	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"mvdan.cc/sh/v3/expand"
@@ -24,12 +22,16 @@ func (s *session) builtin(name string, args []string) bool {
 		case first != "":
 			s.ended(shell.ExitStatus(args, s.status))
 		}
-		s.leaves = map[string]leaving{"exit": exits, "return": returns}[name]
+		s.Leaves = map[string]shell.Leaving{"exit": shell.Exits, "return": shell.Returns}[name]
 		return true
 	}
 	s.ended(0)
 	switch name {
-	case ":", "true", "exec", "trap", "umask", "ulimit", "shopt", "chown", "chmod", "chgrp", "mkdir", "sysctl", "sync":
+	case ":", "true", "exec", "umask", "ulimit", "shopt", "chown", "chmod", "chgrp", "mkdir", "sysctl", "sync":
+	case "trap":
+		if !slices.Contains(s.traps, first) && first != "-" {
+			s.traps = append(slices.Clip(s.traps), first)
+		}
 	case "false":
 		s.ended(1)
 	case "sleep":
@@ -41,9 +43,7 @@ func (s *session) builtin(name string, args []string) bool {
 			s.stall()
 		}
 	case "break", "continue":
-		if levels, _ := strconv.Atoi(first); s.loops > 0 {
-			s.leaves, s.levels = map[string]leaving{"break": breaks, "continue": continues}[name], min(levels, s.loops)
-		}
+		s.Jump(name, args)
 	case "cd":
 		s.dir = s.absolute(first)
 	case "set":
@@ -51,8 +51,9 @@ func (s *session) builtin(name string, args []string) bool {
 			s.args = slices.Concat(s.args[:1], parameters)
 		}
 	case "shift":
-		n, _ := strconv.Atoi(cmp.Or(first, "1"))
-		s.args = slices.Concat(s.args[:1], s.args[min(max(n, 0), len(s.args)-1)+1:])
+		rest, shifted := shell.Shift(s.args, args)
+		s.args = rest
+		s.answer(shifted)
 	case "unset":
 		for _, name := range args {
 			delete(s.vars, name)
@@ -69,7 +70,11 @@ func (s *session) builtin(name string, args []string) bool {
 	case "mapfile", "readarray":
 		s.consume(s.work.ReadLines(args, s.in))
 	case "hostname":
-		return s.hostname(strings.Join(args, " "))
+		host, known := shell.Host{Name: s.pod.hostname(), FullName: s.pod.FullName(), IP: PodIP}.Hostname(args)
+		if known {
+			s.print(host + "\n")
+		}
+		return known
 	default:
 		return s.textTool(name, args)
 	}
@@ -83,8 +88,8 @@ func (s *session) source(name string) {
 		s.sourced, s.way.Loads = true, true
 		s.script(s.pod.Images[s.files.container.Name].Library)
 	}
-	if s.leaves == returns {
-		s.leaves = goesOn
+	if s.Leaves == shell.Returns {
+		s.Leaves = shell.Stays
 	}
 }
 
@@ -101,14 +106,14 @@ func (s *session) consume(read shell.Input) {
 	s.ended(read.Status)
 }
 
-func (s *session) hostname(options string) bool {
-	full := s.pod.FullName()
-	_, domain, _ := strings.Cut(full, ".")
-	name, known := map[string]string{
-		"": s.pod.hostname(), "-s": s.pod.Name, "-f": full, "--fqdn": full, "-d": domain, "-i": PodIP, "-I": PodIP,
-	}[options]
-	if known {
-		s.print(name + "\n")
+// followTraps notes what the handlers of signals would run. They change nothing else in the way.
+func (s *session) followTraps() {
+	for _, handler := range s.traps {
+		aside, in := *s.run, s.subshell()
+		aside.way, aside.choices, aside.files.disks, aside.trial = &Way{}, &choices{}, s.files.clone(), nil
+		s.work.SpendEach(len(s.files.files), shell.Element)
+		in.run, in.Flow, in.out = &aside, shell.Flow{}, &strings.Builder{}
+		in.script(handler)
+		s.way.Trapped = append(s.way.Trapped, aside.way.Commands...)
 	}
-	return known
 }

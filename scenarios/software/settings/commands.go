@@ -67,6 +67,7 @@ func (s *session) execute(words []string) {
 	c := Command{
 		Container: s.files.container.Name, Words: words, Input: s.in, Env: s.environment(),
 		Builtin: true, Stays: s.stays, Background: s.background, Repeated: s.repeated, Tested: s.tested,
+		Output: s.outFile, Fed: s.piped || s.redirected,
 	}
 	s.work.Spend(len(s.in))
 	if !s.builtin(name, words[1:]) && !s.onFiles(name, words[1:]) {
@@ -122,8 +123,8 @@ func (s *session) function(body *syntax.Stmt, words []string) {
 	for _, restore := range slices.Backward(*s.locals) {
 		restore()
 	}
-	if s.args, s.locals = args, locals; s.leaves == returns {
-		s.leaves = goesOn
+	if s.args, s.locals = args, locals; s.Leaves == shell.Returns {
+		s.Leaves = shell.Stays
 	}
 }
 
@@ -145,7 +146,7 @@ func (s *session) launch(words, launched []string) {
 	replaces := words[0] == "exec"
 	s.stays = s.stays || replaces
 	if s.execute(launched); replaces {
-		s.leaves = exits
+		s.Leaves = shell.Exits
 	}
 }
 
@@ -161,7 +162,7 @@ func (s *session) within(length string, words []string) {
 		s.way.Slept = min(s.way.Slept, before+limit)
 	}
 	if s.way.Stalled && (limit > 0 || !Known(length)) {
-		s.way.Stalled, s.way.TimedOut, s.way.Timeout, s.leaves = false, true, limit, goesOn
+		s.way.Stalled, s.way.TimedOut, s.way.Timeout, s.Leaves = false, true, limit, shell.Stays
 		s.ended(timedOut)
 	}
 }
@@ -178,19 +179,23 @@ func (s *session) scripted(words []string) bool {
 			s.execute(run.Args)
 			return true
 		}
-		if file == nil || !is && !isShellScript(file.Text) {
+		if file == nil {
+			return false
+		}
+		if !is {
+			run, is = shell.Executed(file.Text)
+			run.Args = words
+		}
+		if !is {
 			return false
 		}
 		run.Text = file.Text
-		if named, has := interpreter(file.Text); has && !is {
-			by, _ := shell.Invoked(named)
-			run.Posix, run.Options = by.Posix, by.Options
-		}
 	}
 	in := s.child(run.Args)
-	in.posix = run.Posix
+	in.posix, in.traps = run.Posix, nil
 	in.Apply(run.Options)
 	in.script(cmp.Or(run.Text, s.in))
+	in.followTraps()
 	s.take(in)
 	return true
 }
@@ -206,8 +211,7 @@ func (s *session) unrunnable(words []string) bool {
 	}
 	missing := Missing{Container: s.files.container.Name, Interpreter: words[0]}
 	if file := s.program(words[0]); file != nil {
-		named, _ := interpreter(file.Text)
-		missing.Script, missing.Interpreter = words[0], cmp.Or(named...)
+		missing.Script, missing.Interpreter = words[0], cmp.Or(shell.Interpreter(file.Text)...)
 	}
 	installs := func(c Command) bool { return c.Container == missing.Container && !c.Builtin && c.Program() == "apk" }
 	_, unread := s.files.Open(s.absolute(missing.Interpreter))
@@ -232,21 +236,4 @@ func (s *session) program(name string) *File {
 		}
 	}
 	return nil
-}
-
-// interpreter returns the command that the first line of a script names, without env.
-func interpreter(text string) (words []string, named bool) {
-	first, _, _ := strings.Cut(text, "\n")
-	if command, is := strings.CutPrefix(first, "#!"); is {
-		words = shell.Innermost(strings.Fields(command))
-	}
-	return words, len(words) > 0
-}
-
-func isShellScript(text string) bool {
-	if words, is := interpreter(text); is {
-		_, is = shell.Invoked(words)
-		return is
-	}
-	return true
 }

@@ -4,7 +4,8 @@
 // they run and the files that they leave. Where a condition cannot be decided it follows both branches, so the result is a list of ways.
 // Dialect.Read then parses the flags, variables and files of the server in one way, in the order in which the software applies them.
 //
-// Packages waits and handlers ask the same reader about waits, probes and hooks, with Pod.Try.
+// Packages waits and handlers ask the same reader about waits, probes and hooks, with Pod.Try. The models of
+// databases ask it through Script.
 //
 // The package knows no software. Dialects come from package profile.
 package settings

@@ -20,18 +20,15 @@ const (
 // loop follows a body while next returns true. open means that a condition ends the loop, and not the end of a list.
 func (s *session) loop(body []*syntax.Stmt, open bool, next func() bool) {
 	turn := func() (again bool) {
-		if !next() || s.leaves != goesOn {
-			return false
+		holds := next()
+		if holds {
+			s.statements(body)
 		}
-		s.statements(body)
-		if s.leaves == continues && s.levels <= 1 {
-			s.leaves = goesOn
-		}
-		return s.leaves == goesOn
+		return s.NextTurn() && holds
 	}
-	s.loops++
+	s.Loops++
 	switch {
-	case s.trial == nil:
+	case s.trial == nil || s.trial.Skims:
 		s.skim(turn, open)
 	case open:
 		s.persist(turn)
@@ -39,13 +36,8 @@ func (s *session) loop(body []*syntax.Stmt, open bool, next func() bool) {
 		for turn() {
 		}
 	}
-	s.loops--
-	switch {
-	case s.leaves > breaks:
-	case s.leaves != goesOn && s.levels > 1:
-		s.levels--
-	default:
-		s.leaves = goesOn
+	s.Loops--
+	if s.Leaves == shell.Stays {
 		s.ended(0)
 	}
 }
@@ -104,7 +96,7 @@ func (s *session) changedSince(before map[string]expand.Variable) (names []strin
 }
 
 // stall ends a way that never gets further. Only timeout, or a shell that does not wait for it, goes on.
-func (s *session) stall() { s.way.Stalled, s.leaves = true, exits }
+func (s *session) stall() { s.way.Stalled, s.Leaves = true, shell.Exits }
 
 func (s *session) each(c *syntax.ForClause) {
 	switch loop := c.Loop.(type) {
@@ -134,7 +126,7 @@ func (s *session) valuesOf(loop *syntax.WordIter) []string {
 		values = s.globbed(s.fields(loop.Items...))
 	}
 	switch {
-	case s.trial == nil:
+	case s.trial == nil || s.trial.Skims:
 	case len(values) > mostAttempts: // scripts often give up in the last turn
 		s.way.Abridged = true
 		return append(values[:mostTurns:mostTurns], values[len(values)-1])

@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -34,6 +35,7 @@ type run struct {
 type session struct {
 	*run
 	shell.Options
+	shell.Flow
 	vars      map[string]expand.Variable
 	exported  *Env // what commands get; nil after a change
 	functions map[string]*syntax.Stmt
@@ -41,35 +43,24 @@ type session struct {
 	dir       string
 	in        string
 	out       *strings.Builder
+	outFile   string    // where out goes in the end
+	traps     []string  // the handlers of signals
 	locals    *[]func() // what the end of the present function undoes
 
 	status      int
 	undecided   string           // the condition that stands for the status, if that is not known
 	failed      string           // that condition, once it is decided to have failed
 	calling     *syntax.CallExpr // the present command
-	leaves      leaving
-	levels      int            // how many loops break or continue leaves
-	loops       int            // around the present command
-	posix       bool           // the shell is not bash
-	piped       bool           // its input is the output of another command
-	substituted bool           // a $(…) has run in the present command
-	sourced     bool           // it has loaded a file that cannot be read, which may have set variables
-	optional    []*syntax.Word // the words of the present condition that are only tested for being empty
-	blurred     bool           // the present word has used a Hidden value
+	posix       bool             // the shell is not bash
+	piped       bool             // its input is the output of another command
+	redirected  bool             // its input is a file or a here-document
+	substituted bool             // a $(…) has run in the present command
+	sourced     bool             // it has loaded a file that cannot be read, which may have set variables
+	optional    []*syntax.Word   // the words of the present condition that are only tested for being empty
+	blurred     bool             // the present word has used a Hidden value
 
 	tested, repeated, stays, background bool // as in Command
 }
-
-// leaving says what a script skips.
-type leaving int
-
-const (
-	goesOn leaving = iota
-	continues
-	breaks
-	returns
-	exits
-)
 
 func newSession(r *run) *session {
 	s := &session{run: r, vars: map[string]expand.Variable{}, functions: map[string]*syntax.Stmt{}, args: []string{"sh"}, out: &strings.Builder{}}
@@ -148,7 +139,7 @@ func (s *session) script(text string) {
 		file, err := s.work.Read(text)
 		s.statements(file.Stmts)
 		switch isOneCommand := !strings.ContainsAny(text, "\n;&|") && s.work.Excess == ""; {
-		case err == nil || s.leaves != goesOn:
+		case err == nil || s.Leaves != shell.Stays:
 		case isOneCommand: // scenarios may describe in a sentence what a container does
 			s.unknown([]string{text})
 		default:
@@ -160,7 +151,7 @@ func (s *session) script(text string) {
 
 func (s *session) statements(list []*syntax.Stmt) {
 	for _, st := range list {
-		if s.leaves == goesOn {
+		if s.Leaves == shell.Stays {
 			s.statement(st)
 		}
 	}
@@ -171,12 +162,12 @@ func (s *session) holds(list ...*syntax.Stmt) bool {
 	defer func(before bool) { s.tested = before }(s.tested)
 	s.tested = true
 	s.statements(list)
-	return s.leaves == goesOn && s.succeeded()
+	return s.Leaves == shell.Stays && s.succeeded()
 }
 
 func (s *session) statement(st *syntax.Stmt) {
 	if !s.work.Spend(shell.Step) || s.way.Stalled {
-		s.leaves = exits
+		s.Leaves = shell.Exits
 		return
 	}
 	if st.Background {
@@ -196,33 +187,23 @@ func (s *session) statement(st *syntax.Stmt) {
 	restore()
 	switch {
 	case s.way.Stalled:
-		s.leaves = exits
-	case s.leaves != goesOn:
+		s.Leaves = shell.Exits
+	case s.Leaves != shell.Stays:
 	case st.Negated:
 		s.answer(!s.succeeded())
-	case s.Errexit && !tested && s.status != 0 && failsItself(st.Cmd):
-		s.leaves = exits
+	case s.Errexit && !tested && s.status != 0 && shell.FailsItself(st.Cmd):
+		s.Leaves = shell.Exits
 	}
-}
-
-// failsItself reports whether set -e looks at the status of a command, and not only at the commands inside it.
-func failsItself(c syntax.Command) bool {
-	switch c := c.(type) {
-	case nil, *syntax.CallExpr, *syntax.Subshell, *syntax.TestClause:
-		return true
-	case *syntax.BinaryCmd:
-		return c.Op == syntax.Pipe || c.Op == syntax.PipeAll
-	}
-	return false
 }
 
 // redirect applies redirections, and returns what ends them.
 func (s *session) redirect(all []*syntax.Redirect) func() {
-	in, out := s.in, s.out
+	in, out, outFile, redirected := s.in, s.out, s.outFile, s.redirected
 	var file, address string
 	var appends bool
 	var connected *syntax.Redirect
 	for _, r := range all {
+		s.redirected = s.redirected || shell.Feeds(r)
 		switch standard := r.N == nil || r.N.Value == "1"; {
 		case connects(r):
 			address = s.literal(r.Word)
@@ -240,12 +221,13 @@ func (s *session) redirect(all []*syntax.Redirect) func() {
 			file, appends, s.out = s.literal(r.Word), r.Op == syntax.AppOut || r.Op == syntax.AppAll, &strings.Builder{}
 		}
 	}
+	s.outFile = cmp.Or(file, outFile)
 	redirectsInput := s.in != in // otherwise what read consumes stays consumed
 	return func() {
 		if file != "" {
 			s.store(file, File{Text: s.out.String()}, appends)
 		}
-		s.out = out
+		s.out, s.outFile, s.redirected = out, outFile, redirected
 		if redirectsInput {
 			s.in = in
 		}
@@ -289,7 +271,7 @@ func (s *session) command(c syntax.Command) {
 		for c != nil && len(c.Cond) > 0 && !s.holds(c.Cond...) {
 			c = c.Else
 		}
-		if s.leaves == goesOn {
+		if s.Leaves == shell.Stays {
 			s.ended(0)
 		}
 		if c != nil {
@@ -327,7 +309,7 @@ func (s *session) command(c syntax.Command) {
 
 func (s *session) binary(c *syntax.BinaryCmd) {
 	if c.Op == syntax.AndStmt || c.Op == syntax.OrStmt {
-		if s.holds(c.X) == (c.Op == syntax.AndStmt) && s.leaves == goesOn {
+		if s.holds(c.X) == (c.Op == syntax.AndStmt) && s.Leaves == shell.Stays {
 			s.statement(c.Y)
 		}
 		return

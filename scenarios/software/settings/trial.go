@@ -14,6 +14,7 @@ type Trial struct {
 	Replies   map[string]Reply // by Command.Line
 	Opaque    []string         // programs that are not followed even if the manifests have their script
 	AnyEnv    bool             // a variable that the manifests do not set is unknown, rather than empty
+	Skims     bool             // loops are followed only far enough to meet their commands
 }
 
 // Try returns all ways of a trial, also those that fail. Callers share the result, and must not change it.

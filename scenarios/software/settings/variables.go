@@ -299,6 +299,6 @@ func (s *session) declare(c *syntax.DeclClause) {
 func (s *session) child(args []string) *session {
 	in := s.subshell()
 	maps.DeleteFunc(in.vars, func(_ string, v expand.Variable) bool { return !v.Exported })
-	in.functions, in.args, in.Options, in.loops = map[string]*syntax.Stmt{}, args, shell.Options{}, 0
+	in.functions, in.args, in.Options, in.Loops = map[string]*syntax.Stmt{}, args, shell.Options{}, 0
 	return in
 }

@@ -28,12 +28,14 @@ type Command struct {
 	Container  string
 	Words      []string
 	Input      string // its standard input
+	Output     string // the file to which its statement is redirected, if any
 	Env        Env
 	Builtin    bool // its effect is followed, as that of cp or echo is
 	Stays      bool // it is run with exec or in the background, as servers are
 	Repeated   bool // it stands in a while or an until
 	Tested     bool // a condition depends on its status
 	Background bool // it is run with &
+	Fed        bool // it reads a file, a here-document or the output of another command
 	Limited    bool // it is run by timeout
 	Endless    bool // in a Trial: the loop around it would never end in this way
 }
@@ -50,6 +52,7 @@ func (c *Command) OnlyPrints() bool { return slices.Contains(printers, c.Program
 // Way is one course that a container's start can take.
 type Way struct {
 	Commands []Command // those of the init containers come first
+	Trapped  []Command // those that the handlers of signals and of EXIT would run
 	Files    View      // at the end
 	Status   int       // with which it ends, if all that cannot be followed succeeds
 	Cut      bool      // a script has a syntax error, or went beyond a limit

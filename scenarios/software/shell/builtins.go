@@ -174,3 +174,22 @@ func Duration(lengths ...string) (sum time.Duration) {
 	}
 	return sum
 }
+
+// Host is what the program hostname knows.
+type Host struct{ Name, FullName, IP string }
+
+// Hostname returns what hostname prints, if its options are known.
+func (h Host) Hostname(args []string) (name string, known bool) {
+	short, domain, _ := strings.Cut(h.FullName, ".")
+	switch given, _ := Getopt(args, ""); {
+	case given.Has("i", "I", "--ip-address", "--all-ip-addresses"):
+		return h.IP, true
+	case given.Has("f", "--fqdn", "--long"):
+		return h.FullName, true
+	case given.Has("s", "--short"):
+		return short, true
+	case given.Has("d", "--domain"):
+		return domain, true
+	}
+	return h.Name, len(args) == 0
+}

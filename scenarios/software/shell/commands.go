@@ -24,28 +24,9 @@ func (c Command) Is(programs ...string) bool {
 	return len(c.Words) > 0 && slices.Contains(programs, path.Base(c.Words[0]))
 }
 
-// Listed returns the commands that a container's command and args contain, whether they run or not, without launchers
-// and shells. Comments and quoted texts are no commands.
-func Listed(command, args []string) []Command {
-	return Reading().listed(Command{Words: slices.Concat(command, args)})
-}
-
-func (b *Budget) listed(c Command) (all []Command) {
-	c.Words = Innermost(c.Words)
-	if len(c.Words) == 0 {
-		return nil
-	}
-	if at := slices.Index(c.Words, "--"); c.Is("kubectl") && at > 0 {
-		return b.listed(Command{c.Words[at+1:], c.Fed})
-	}
-	run, _ := Invoked(c.Words)
-	if run.Text == "" {
-		return []Command{c}
-	}
-	for _, inner := range b.Commands(run.Text, func(string) (string, bool) { return "", false }) {
-		all = append(all, b.listed(Command{inner.Words, inner.Fed || c.Fed})...)
-	}
-	return all
+// Feeds reports whether a redirection gives a command its input.
+func Feeds(r *syntax.Redirect) bool {
+	return r.Op == syntax.RdrIn || r.Op == syntax.Hdoc || r.Op == syntax.DashHdoc || r.Op == syntax.WordHdoc
 }
 
 // Commands returns the commands of a script, those in functions and in $(…) included.
@@ -62,7 +43,7 @@ func (b *Budget) Commands(text string, vars Variables) (all []Command) {
 			}
 		case *syntax.Stmt:
 			for _, r := range n.Redirs {
-				fed[n] = fed[n] || r.Op == syntax.RdrIn || r.Op == syntax.Hdoc || r.Op == syntax.DashHdoc || r.Op == syntax.WordHdoc
+				fed[n] = fed[n] || Feeds(r)
 			}
 			if c, is := n.Cmd.(*syntax.CallExpr); is {
 				all = append(all, Command{Words: b.texts(c.Args, vars), Fed: fed[n]})

@@ -100,5 +100,5 @@ func (p *Process) recovers(kind kubelet.ProbeKind) bool {
 		return false
 	}
 	config := p.Sandbox.configured(p.Container)
-	return !config.Probe(probe).Uses("pg_isready", "psql") || server.Major == 9 || !config.On(true, "hot_standby")
+	return !config.Probe(probe).Runs("pg_isready", "psql") || server.Major == 9 || !config.On(true, "hot_standby")
 }

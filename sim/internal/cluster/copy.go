@@ -5,11 +5,9 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"statefulsim/controller/imageref"
-	"statefulsim/controller/store"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/engine"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/workload"
@@ -96,7 +94,8 @@ func (p *Process) copy(r workload.TakeCopy, answer workload.Reply) {
 			c.At, c.Bytes = p.cluster().Now(), p.Sandbox.Runs.DataSize()
 			c.Image, c.Database = p.software()
 			c.Alone = c.Database != "" && imageref.Parse(c.Image).Name == "postgres" && !initializes(p.Sandbox.spec(p.Container)) && len(p.databases) == 0
-			c.Cancels = c.Cancels && release.Of(c.Image).Name == "postgres" && !p.patient()
+			c.Cancels = c.Cancels && release.Of(c.Image).Name == "postgres" &&
+				!isPatient(p.Sandbox.configured(p.Container).Ways)
 			p.addSettings(&c)
 			taken = c
 			if r.Locks {
@@ -123,24 +122,18 @@ func (p *Process) software() (image, database string) {
 	return spec.Image, database
 }
 
-// patient reports whether a manifest changes how long a standby of PostgreSQL waits for queries before it applies what conflicts with them
+// isPatient reports whether a manifest changes how long a standby of PostgreSQL waits for queries before it applies what conflicts with them
 // (postgresql.org/docs/current/hot-standby.html, "Handling Query Conflicts").
-func (p *Process) patient() bool {
-	configs := ""
-	for config := range store.In[*corev1.ConfigMap](p.cluster().Store.View(), p.Sandbox.Pod.Namespace) {
-		for _, text := range config.Data {
-			configs += text
+func isPatient(ways []*settings.Config) bool {
+	return slices.ContainsFunc(ways, func(c *settings.Config) bool {
+		for _, e := range c.Entries { // Patroni has them in a block
+			feedsBack := strings.HasSuffix(e.Key, "hot.standby.feedback") && workload.On(e.Value, true)
+			if feedsBack || strings.HasSuffix(e.Key, "max.standby.streaming.delay") {
+				return true
+			}
 		}
-	}
-	return isPatient(p.Sandbox.spec(p.Container), configs)
-}
-
-func isPatient(server *corev1.Container, configs string) bool {
-	said := strings.Join(slices.Concat(server.Command, server.Args, []string{configs}), " ")
-	for _, v := range server.Env {
-		said += v.Value
-	}
-	return strings.Contains(said, "hot_standby_feedback") || strings.Contains(said, "max_standby_streaming_delay")
+		return false
+	})
 }
 
 // readCopy reads a part of a copy from the disk.

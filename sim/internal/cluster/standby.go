@@ -10,6 +10,8 @@ import (
 
 	"statefulsim/controller/words"
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/scenarios/software/waits"
 	"statefulsim/sim/internal/database/release"
 	"statefulsim/sim/internal/script"
@@ -18,12 +20,7 @@ import (
 
 // warnOfStandbys warns of dumps that a standby of PostgreSQL may cancel, because they take longer than it waits for queries. The run does not simulate that.
 func warnOfStandbys(s *scenarios.Scenario) (warnings scenarios.Problems) {
-	configs, everything := configData(s), ""
-	for _, config := range configs {
-		for _, text := range config {
-			everything += text
-		}
-	}
+	configs := configData(s)
 	for _, m := range s.Objects {
 		var pod *corev1.PodSpec
 		at := "spec.template.spec"
@@ -43,7 +40,7 @@ func warnOfStandbys(s *scenarios.Scenario) (warnings scenarios.Problems) {
 				File: func(string) (string, bool) { return "", false }}
 			for _, host := range env.DumpedHosts() {
 				set := standbysBehind(s, namespace, host)
-				if set == nil || isPatient(&set.Spec.Template.Spec.Containers[0], everything) {
+				if set == nil || isPatient(standbyConfigs(s, set)) {
 					continue
 				}
 				if takes := workload.StandbyDelay.Seconds() * throughput; float64(s.Runs.Of(set).DataSize()) > takes {
@@ -55,6 +52,16 @@ func warnOfStandbys(s *scenarios.Scenario) (warnings scenarios.Problems) {
 		}
 	}
 	return warnings
+}
+
+// standbyConfigs returns the ways in which the second pod of a StatefulSet starts PostgreSQL.
+func standbyConfigs(s *scenarios.Scenario, set *appsv1.StatefulSet) []*settings.Config {
+	w := &profile.Workload{Name: set.Name, Namespace: set.Namespace, Replicas: 2, Template: &set.Spec.Template}
+	for _, m := range s.Objects {
+		w.Objects = append(w.Objects, m.Object)
+	}
+	pods := profile.Builtin().Get("postgresql").Read(w, w.Template.Spec.Containers[0].Name).Pods
+	return pods[len(pods)-1].Configs
 }
 
 // configData returns the data of a scenario's ConfigMaps and Secrets, by kind, namespace and name.

@@ -82,18 +82,16 @@ func unset(c *call) {
 }
 
 func shift(c *call) {
-	n := 1
-	if len(c.args) > 0 {
-		n = atoi(c.args[0])
-	}
-	if c.p.spend(len(c.session.args), shell.Element/4); n < 0 || n >= len(c.session.args) {
+	c.p.spend(len(c.session.args), shell.Element/4)
+	rest, shifted := shell.Shift(c.session.args, c.args)
+	if !shifted {
 		if c.posix {
 			c.session.exit(2)
 		}
 		c.done(stream{}, 1+boolean(c.posix))
 		return
 	}
-	c.session.args = append([]string{c.session.args[0]}, c.session.args[n+1:]...)
+	c.session.args = rest
 	c.done(stream{}, 0)
 }
 
@@ -122,19 +120,13 @@ func leave(c *call) {
 		return
 	}
 	status := shell.ExitStatus(c.args, c.session.status)
-	c.leaves = returns
+	c.Leaves = shell.Returns
 	c.done(stream{}, status)
 }
 
 // jump is break and continue.
 func jump(c *call) {
-	if c.loops > 0 {
-		c.levels = 1
-		if len(c.args) > 0 {
-			c.levels = min(max(atoi(c.args[0]), 1), c.loops)
-		}
-		c.leaves = map[string]leaving{"break": breaks, "continue": continues}[c.name]
-	}
+	c.Jump(c.name, c.args)
 	c.done(stream{}, 0)
 }
 
@@ -189,8 +181,8 @@ func (c *call) inline(text, from string, args []string) {
 		if len(args) > 0 {
 			s.args = before
 		}
-		if s.leaves == returns && c.name != "eval" {
-			s.leaves = stays
+		if s.Leaves == shell.Returns && c.name != "eval" {
+			s.Leaves = shell.Stays
 		}
 		c.done(stream{}, s.status)
 	})
@@ -318,12 +310,11 @@ func nextOption(c *call) {
 func hostname(c *call) {
 	pod := c.p.Self().Pod
 	name := cmp.Or(pod.Spec.Hostname, pod.Name)
-	switch {
-	case c.has("-i", "-I", "--ip-address", "--all-ip-addresses"):
-		name = c.p.Self().IP
-	case c.has("-f", "--fqdn", "--long") && pod.Spec.Subdomain != "":
-		name += "." + pod.Spec.Subdomain + "." + pod.Namespace + ".svc.cluster.local"
+	host := shell.Host{Name: name, FullName: name, IP: c.p.Self().IP}
+	if pod.Spec.Subdomain != "" {
+		host.FullName += "." + pod.Spec.Subdomain + "." + pod.Namespace + ".svc.cluster.local"
 	}
+	name, _ = host.Hostname(c.args)
 	c.print(name + "\n")
 }
 

@@ -158,7 +158,7 @@ func (c *call) begin(then func()) {
 			s.guess, s.out[1].unknown = true, true
 		}
 		if c.replaces {
-			s.leaves = exits
+			s.Leaves = shell.Exits
 		}
 		then()
 	}

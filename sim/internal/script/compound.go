@@ -77,7 +77,7 @@ func (s *session) binary(c *syntax.BinaryCmd, tested bool, then func()) {
 		return
 	}
 	s.statement(c.X, true, func() {
-		if s.leaves != stays || (s.status == 0) != (c.Op == syntax.AndStmt) {
+		if s.Leaves != shell.Stays || (s.status == 0) != (c.Op == syntax.AndStmt) {
 			s.pass(c.Y)
 			then()
 			return
@@ -90,7 +90,7 @@ func (s *session) binary(c *syntax.BinaryCmd, tested bool, then func()) {
 func (s *session) choose(c *syntax.IfClause, tested bool, then func()) {
 	s.run(c.Cond, true, func() { // else has no condition
 		switch {
-		case s.leaves != stays:
+		case s.Leaves != shell.Stays:
 			then()
 		case len(c.Cond) == 0 || s.status == 0:
 			s.branch(func(then func()) { s.run(c.Then, tested, then) }, then)
@@ -110,11 +110,11 @@ func (s *session) repeat(c *syntax.WhileClause, tested bool, then func()) {
 	status, guess := 0, false
 	missed := s.missed
 	s.missed = false
-	s.loops++
+	s.Loops++
 	over := func() {
-		s.loops--
+		s.Loops--
 		s.missed = s.missed || missed
-		if s.leaves == stays {
+		if s.Leaves == shell.Stays {
 			s.status, s.guess = status, guess
 		}
 		then()
@@ -124,14 +124,14 @@ func (s *session) repeat(c *syntax.WhileClause, tested bool, then func()) {
 	turn = func() {
 		s.run(c.Cond, true, func() {
 			once := s.guess
-			if s.leaves != stays && !s.nextTurn() || s.leaves == stays && (s.status == 0) == c.Until {
+			if s.Leaves != shell.Stays && !s.NextTurn() || s.Leaves == shell.Stays && (s.status == 0) == c.Until {
 				over()
 				return
 			}
 			s.branch(func(then func()) { s.run(c.Do, tested, then) }, func() {
 				status, guess = s.status, s.guess
 				switch {
-				case !s.nextTurn() || once || s.missed:
+				case !s.NextTurn() || once || s.missed:
 					over()
 				case laps.vain():
 					status, guess = 0, true
@@ -143,20 +143,6 @@ func (s *session) repeat(c *syntax.WhileClause, tested bool, then func()) {
 		})
 	}
 	turn()
-}
-
-// nextTurn reports whether a loop continues after a turn.
-func (s *session) nextTurn() bool {
-	if s.leaves != breaks && s.leaves != continues {
-		return s.leaves == stays
-	}
-	s.levels--
-	if s.levels > 0 {
-		return false
-	}
-	again := s.leaves == continues
-	s.leaves = stays
-	return again
 }
 
 // each runs a for.
@@ -225,9 +211,9 @@ func (s *session) count(c *syntax.ForClause, loop *syntax.CStyleLoop, tested boo
 func (s *session) turns(c *syntax.ForClause, tested bool, then func(), next, more func() bool) {
 	missed := s.missed
 	s.missed = false
-	s.loops++
+	s.Loops++
 	over := func() {
-		s.loops--
+		s.Loops--
 		s.missed = s.missed || missed
 		then()
 	}
@@ -245,7 +231,7 @@ func (s *session) turns(c *syntax.ForClause, tested bool, then func(), next, mor
 		ran = true
 		s.run(c.Do, tested, func() {
 			switch {
-			case !s.nextTurn() || s.missed || !more():
+			case !s.NextTurn() || s.missed || !more():
 				over()
 			case laps.vain():
 				s.status, s.guess = 0, true

@@ -1,14 +1,19 @@
 package script
 
 import (
-	"slices"
 	"strings"
 
 	"statefulsim/sim/trace"
 )
 
-// installs are commands with which a script may get programs that its image lacks.
-var installs = []string{"apk ", "apt ", "apt-get ", "yum ", "dnf ", "pip ", "pip3 ", "curl ", "wget ", "path=", "ln -s"}
+// installs reports whether the script may get programs that its image lacks.
+func (p *Program) installs() bool {
+	return p.once("installs", func() bool {
+		s := p.env.script()
+		return s.Runs("apk", "apt", "apt-get", "yum", "*dnf", "pip", "pip3", "python* pip", "curl", "wget", "ln -s*") ||
+			s.HasVariable("PATH")
+	})
+}
 
 // absent ends a command that its image does not have, and reports whether it did. Only Docker's official images are known: each has the tools of its own database,
 // and no client of an object store. MariaDB's has had no programs with the names of MySQL since 11.0 (MariaDB/mariadb-docker: Dockerfile; mariadb.com/kb/en/mariadb-dump).
@@ -25,7 +30,7 @@ func (c *call) absent() bool {
 	case own.Name == "mariadb" && software == "mysql", software != "" && own.Name == software && !newName:
 		return false
 	}
-	if _, set := c.p.env.Vars("PATH"); set || slices.ContainsFunc(installs, c.p.mentions) || c.p.mountOf("/usr/local/bin/"+c.name).Name != "" {
+	if _, set := c.p.env.Vars("PATH"); set || c.p.installs() || c.p.mountOf("/usr/local/bin/"+c.name).Name != "" {
 		return false
 	}
 	if software == "" { // scenarios often name the image of the database for one that is built on it

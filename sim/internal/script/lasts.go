@@ -31,8 +31,8 @@ func Lasts(pod *corev1.PodSpec, spec *corev1.Container, env Environment, beside 
 	shares := pod.ShareProcessNamespace != nil && *pod.ShareProcessNamespace
 	if slices.ContainsFunc(beside, func(other Environment) bool {
 		// quitquitquit is the path that ends the Cloud SQL Auth Proxy and Istio's agent.
-		p := &Program{env: other}
-		return p.mentions("quitquitquit") || shares && p.firstOf("kill", "pkill", "killall") != ""
+		s := other.script()
+		return s.Requests("quitquitquit") || shares && s.Runs("kill", "pkill", "killall")
 	}) {
 		return false
 	}

@@ -85,9 +85,10 @@ func (c *call) runFor(limit time.Duration) {
 // scriptOf returns the script that a command runs: the argument of sh -c, a file, or what it reads.
 func (p *Program) scriptOf(words []string, in stream) (i shell.Invocation, is bool) {
 	if i, is = shell.Invoked(words); !is {
-		i.Text, is = p.env.File(words[0])
-		i.Args, i.Posix = words, !strings.Contains(firstLine(i.Text), "bash")
-		return i, is && isShell(i.Text)
+		text, mounted := p.env.File(words[0])
+		i, is = shell.Executed(text)
+		i.Args = words
+		return i, mounted && is
 	}
 	if i.File == "" {
 		i.Text = cmp.Or(i.Text, string(in.data))
@@ -97,18 +98,8 @@ func (p *Program) scriptOf(words []string, in stream) (i shell.Invocation, is bo
 		content, err := p.content(i.File)
 		i.Text, is = string(content.data), err == nil
 	}
-	return i, is && isShell(i.Text)
-}
-
-func firstLine(text string) string {
-	line, _, _ := strings.Cut(text, "\n")
-	return line
-}
-
-// isShell reports whether a file is a script for a shell, as its first line says.
-func isShell(text string) bool {
-	line := firstLine(text)
-	return !strings.HasPrefix(line, "#!") || strings.Contains(line, "sh")
+	_, forShell := shell.Executed(i.Text)
+	return i, is && forShell
 }
 
 // runScript runs a script in a shell of its own.
@@ -125,7 +116,7 @@ func (c *call) runScript(of shell.Invocation) {
 	}
 	in := c.inner()
 	in.argsOpen = c.open
-	in.Options, in.posix, in.args, in.loops, in.hidden, in.including, in.nested = shell.Options{}, of.Posix, of.Args, 0, nil, 0, false
+	in.Options, in.posix, in.args, in.Loops, in.hidden, in.including, in.nested = shell.Options{}, of.Posix, of.Args, 0, nil, 0, false
 	in.depth, c.p.shells[in] = in.depth+1, 0
 	in.Apply(of.Options)
 	maps.DeleteFunc(in.functions, func(name string, _ *syntax.Stmt) bool { return of.Posix || !in.vars[exported(name)].Set })
@@ -150,8 +141,8 @@ func (c *call) callFunction(body *syntax.Stmt) {
 	if !c.p.holds(s.depth < deepestCall, tooDeep) || !c.p.spend(s.depth, shell.Element) {
 		return
 	}
-	args, open, loops := s.args, s.argsOpen, s.loops
-	s.args, s.argsOpen, s.loops = append([]string{args[0]}, c.args...), c.open, 0
+	args, open, loops := s.args, s.argsOpen, s.Loops
+	s.args, s.argsOpen, s.Loops = append([]string{args[0]}, c.args...), c.open, 0
 	c.open = false // its commands show what depends on that
 	s.depth++
 	onError := s.onError
@@ -167,11 +158,11 @@ func (c *call) callFunction(body *syntax.Stmt) {
 			}
 		}
 		s.hidden = s.hidden[:len(s.hidden)-1]
-		s.args, s.argsOpen, s.loops = args, open, loops
+		s.args, s.argsOpen, s.Loops = args, open, loops
 		s.depth--
 		s.onError = onError
-		if s.leaves == returns {
-			s.leaves = stays
+		if s.Leaves == shell.Returns {
+			s.Leaves = shell.Stays
 		}
 		c.done(stream{}, s.status)
 	})

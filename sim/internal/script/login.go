@@ -8,6 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+	"mvdan.cc/sh/v3/syntax"
+
 	"statefulsim/controller/lazy"
 	"statefulsim/sim/trace"
 )
@@ -157,8 +160,20 @@ func (c *call) asksOtherDatabase() bool {
 	return name != "" && name != "admin" && !strings.Contains(line, "authenticationdatabase") && !strings.Contains(line, "authsource")
 }
 
-// otherLogin matches what gives a tool a password in a way that is not simulated: files with options, and scripts that set variables.
-var otherLogin = lazy.Regexp(`(?i)pgpass\b|pgpassfile|pgservice|pg_service|\.cnf|/etc/mysql|/root\b|--defaults-|--login-path|--config|sslcert|ssl-cert|(^|[\s;])(source|\.|eval) `)
+// loginMount matches the places where clients look for files with their options.
+var loginMount = lazy.Regexp(`pgpass\b|pg_service|\.cnf|^/etc/mysql|^/root\b`)
+
+// hasOtherLogin reports whether a tool may get its password in a way that is not simulated: from a file with options,
+// or from a script that sets variables.
+func (p *Program) hasOtherLogin() bool {
+	s := p.env.script()
+	mounted := func(m corev1.VolumeMount) bool { return loginMount.MatchString(m.MountPath) }
+	return slices.ContainsFunc(p.container().VolumeMounts, mounted) ||
+		slices.ContainsFunc([]string{"*pgpass", "*pg_service.conf", "*.cnf"}, s.Touches) ||
+		s.HasVariable("PGPASSFILE", "PGSERVICE", "PGSERVICEFILE", "PGSSLCERT") ||
+		s.HasOption("--defaults-*", "--login-path", "--config", "--ssl-cert") ||
+		s.Sends("sslcert", "passfile") || s.Runs("source", ".", "eval")
+}
 
 // knowsLogin reports whether the manifests show all that the command is told.
 func (c *call) knowsLogin() bool {
@@ -166,22 +181,23 @@ func (c *call) knowsLogin() bool {
 	if spec == nil || c.open && !c.p.isPlain() || c.p.env.Partial || (c.name == "mongodump" || isMySQLDump(c.name)) && len(c.in.data) > 0 { // these read a password from their input
 		return false
 	}
-	said := slices.Concat(c.p.env.Command, c.args)
-	c.p.each(func(words []string) { said = append(said, words...) })
-	for _, word := range said {
-		c.p.spend(len(word)+1, 1)
-	}
-	for _, m := range spec.VolumeMounts {
-		said = append(said, m.MountPath)
-	}
-	for _, v := range spec.Env {
-		said = append(said, v.Name)
-	}
 	for _, v := range c.vars {
 		if v.open {
 			return false
 		}
 	}
-	line := strings.Join(said, " ")
-	return !otherLogin.MatchString(line) && !(c.open && (strings.Contains(line, "$(") || strings.Contains(line, "`")))
+	return !c.p.once("other login", c.p.hasOtherLogin) && !(c.open && c.substitutes())
+}
+
+// substitutes reports whether the output of another command may be among the command's words or variables.
+func (c *call) substitutes() (is bool) {
+	if c.source == nil || c.argsOpen {
+		return true
+	}
+	syntax.Walk(c.source, func(n syntax.Node) bool {
+		_, found := n.(*syntax.CmdSubst)
+		is = is || found
+		return !is
+	})
+	return is
 }

@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/redact"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
@@ -32,6 +33,7 @@ type Environment struct {
 	Where     func(text string, line int) string       // the file and the line in which the manifests have a line of a script, or ""; may be nil
 	Accounts  func(ip string) Accounts                 // those of the server at an address; nil if all servers let in everybody
 	Secrets   *redact.Table                            // compares passwords with their stand-ins; may be nil
+	Script    func() settings.Script                   // what it may run; nil if only Command is known
 }
 
 // Program is a container's command.
@@ -104,12 +106,14 @@ func (env Environment) Buckets() (all []string) {
 
 // MakesBaseBackup reports whether a command of the container copies the files of PostgreSQL.
 func (env Environment) MakesBaseBackup() bool {
-	return (&Program{env: env}).mentions("pg_basebackup")
+	return env.script().Runs("pg_basebackup")
 }
 
 // AwaitsProxy reports whether a command of the container asks the proxy of a service mesh whether it is up.
 func (env Environment) AwaitsProxy() bool {
-	return slices.ContainsFunc([]string{":15021", ":15020/healthz", ":15000/ready", ":4191/ready", "linkerd-await", "scuttle"}, (&Program{env: env}).mentions)
+	s := env.script()
+	hasAdminPort := slices.ContainsFunc([]string{"15020", "15000", "4191"}, s.UsesPort)
+	return s.Runs("linkerd-await", "scuttle") || s.UsesPort("15021") || hasAdminPort && s.Requests("healthz", "ready")
 }
 
 // DumpedHosts returns the hosts from which the commands of a container dump databases of PostgreSQL.

@@ -11,7 +11,7 @@ import (
 // (dev.mysql.com/doc/refman/8.4/en/mysqldump.html, --set-gtid-purged; mysql: client/mysqldump.cc:process_set_gtid_purged).
 func (c *call) purges(d *Dump) string {
 	own := c.own()
-	if c.name != "mysqldump" || own.Name != "mysql" || own.Major < 8 || c.p.mentions("gtid_purged") || slices.ContainsFunc(c.args, func(a string) bool {
+	if c.name != "mysqldump" || own.Name != "mysql" || own.Major < 8 || c.p.filtersPurged() || slices.ContainsFunc(c.args, func(a string) bool {
 		value, is := strings.CutPrefix(strings.ToUpper(a), "--SET-GTID-PURGED=")
 		return is && (value == "OFF" || value == "COMMENTED")
 	}) {
@@ -20,9 +20,16 @@ func (c *call) purges(d *Dump) string {
 	return d.GTIDs
 }
 
+// filtersPurged reports whether the script takes that statement out of a dump.
+func (p *Program) filtersPurged() bool {
+	return p.once("filters", func() bool { return p.env.script().Reads("gtid_purged") })
+}
+
 // addsPurged reports whether the client has to add the transactions of a dump to those of the server. A script can remove the statement, or forget those of the server.
 func (l *load) addsPurged(d *Dump) bool {
-	return d.Purges != "" && l.name == "mysql" && !l.has("-f", "--force") && !l.p.mentions("gtid_purged") && !l.p.mentions("reset master") && !l.p.mentions("reset binary logs")
+	resets := func() bool { return l.p.env.script().Sends("reset master", "reset binary logs") }
+	return d.Purges != "" && l.name == "mysql" && !l.has("-f", "--force") &&
+		!l.p.filtersPurged() && !l.p.once("resets", resets)
 }
 
 // purge does so before the first table, and ends the client if the server refuses it.

@@ -5,6 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/scenarios/software/shell"
 )
 
@@ -68,12 +71,12 @@ func (p *Program) once(question string, answer func() bool) bool {
 	return p.answers[question]
 }
 
-// mentions reports whether a command of the container has a text, which is in lower case.
-func (p *Program) mentions(text string) bool {
-	return p.once("mentions "+text, func() (is bool) {
-		p.each(func(words []string) { is = is || strings.Contains(strings.ToLower(strings.Join(words, " ")), text) })
-		return is
-	})
+// script returns what the reader of scripts finds in the container's command.
+func (env Environment) script() settings.Script {
+	if env.Script != nil {
+		return env.Script()
+	}
+	return settings.Alone(&corev1.Container{Command: env.Command}).Script("")
 }
 
 // uses reports whether a command, or a script that it runs, uses one of these programs.

@@ -77,7 +77,7 @@ func (p *Program) owns(dir string, mount corev1.VolumeMount) error {
 func (p *Program) changesRights() bool {
 	return p.once("rights", func() bool {
 		return slices.ContainsFunc(append([]Environment{p.env}, p.beside...), func(e Environment) bool {
-			return slices.ContainsFunc([]string{"chown", "chmod", "umask", "mkdir -m", "mkdir -p -m"}, (&Program{env: e}).mentions)
+			return e.script().Runs("chown", "chmod", "umask", "mkdir -*m*")
 		})
 	})
 }

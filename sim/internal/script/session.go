@@ -29,6 +29,7 @@ type session struct {
 	onExit    []*syntax.Stmt // the trap for EXIT
 	onError   []*syntax.Stmt // … for ERR
 	shell.Options
+	shell.Flow
 	over       func() bool // nothing more may run: the container has ended, or a timeout has passed
 	background int         // how many commands run in the background
 	wakes      func()      // continues the script once none does
@@ -43,9 +44,6 @@ type session struct {
 	guess     bool     // the status depends on something that is not simulated, or not in the manifests
 	doubts    bool     // the present command runs only because of such a status
 	missed    bool     // because of such a status, the script has not left a loop, or has not ended well
-	leaves    leaving  // what the script skips because of the latest command
-	levels    int      // how many loops it leaves
-	loops     int      // how many loops the present command is in
 	depth     int      // how many functions and scripts it is in
 	including int      // how many files of source it is in
 	nested    bool     // it is in ( ) or $( )
@@ -55,18 +53,6 @@ type session struct {
 
 	within *inside // the container in which the present command runs, if that is not the script's own
 }
-
-// leaving says what a script skips.
-type leaving int
-
-const (
-	stays     leaving = iota
-	continues         // the rest of a loop's turn
-	breaks            // the rest of a loop
-	returns           // the rest of a function
-	abandons          // a branch that was taken on a guess and fails: another guess would not have led there
-	exits             // the rest of the script
-)
 
 // newSession returns the shell of a container.
 func newSession(p *Program) *session {
@@ -94,7 +80,7 @@ func (s *session) inner() *session {
 func (s *session) subshell() *session {
 	in := s.inner()
 	if in.nested = true; !s.posix {
-		in.loops = 0
+		in.Loops = 0
 	}
 	return in
 }
@@ -102,7 +88,7 @@ func (s *session) subshell() *session {
 // run runs statements, and calls then after the last one, or when the script leaves them. tested means that a condition depends on their
 // status, so set -e ignores it.
 func (s *session) run(list []*syntax.Stmt, tested bool, then func()) {
-	if len(list) == 0 || s.leaves != stays {
+	if len(list) == 0 || s.Leaves != shell.Stays {
 		then()
 		return
 	}
@@ -187,22 +173,22 @@ func (s *session) ended(status int) { s.status, s.guess = status, false }
 // judge runs the trap for errors if a statement has failed, and ends the script if set -e is on. It ignores a compound command, whose own
 // commands were judged.
 func (s *session) judge(st *syntax.Stmt, tested bool, then func()) {
-	if _, joined := st.Cmd.(*syntax.BinaryCmd); !joined && isJudged(st.Cmd) {
+	if _, joined := st.Cmd.(*syntax.BinaryCmd); !joined && shell.FailsItself(st.Cmd) {
 		s.statuses = []string{number(s.status)}
 	}
-	if st.Negated && (s.leaves == stays || !s.posix && s.leaves < returns) {
+	if st.Negated && (s.Leaves == shell.Stays || !s.posix && s.Leaves < shell.Returns) {
 		s.status = boolean(s.status == 0)
 		then()
 		return
 	}
-	if s.leaves != stays || tested || s.status == 0 || s.guess || !isJudged(st.Cmd) {
+	if s.Leaves != shell.Stays || tested || s.status == 0 || s.guess || !shell.FailsItself(st.Cmd) {
 		then()
 		return
 	}
 	status, onError := s.status, s.onError
 	s.onError = nil
 	s.run(onError, false, func() {
-		if s.onError = onError; s.leaves == stays {
+		if s.onError = onError; s.Leaves == shell.Stays {
 			s.ended(status)
 			if s.Errexit {
 				s.p.confess()
@@ -213,21 +199,11 @@ func (s *session) judge(st *syntax.Stmt, tested bool, then func()) {
 	})
 }
 
-func isJudged(c syntax.Command) bool {
-	switch c := c.(type) {
-	case *syntax.Block, *syntax.IfClause, *syntax.WhileClause, *syntax.ForClause, *syntax.CaseClause, *syntax.FuncDecl, *syntax.TimeClause:
-		return false
-	case *syntax.BinaryCmd:
-		return c.Op != syntax.AndStmt && c.Op != syntax.OrStmt
-	}
-	return true
-}
-
 // exit ends the script, unless it fails in a branch that it has taken on a guess.
 func (s *session) exit(status int) {
-	s.leaves = exits
+	s.Leaves = shell.Exits
 	if s.ended(status & 255); s.doubts && s.status != 0 {
-		s.leaves = abandons
+		s.Leaves = shell.Abandons
 	}
 }
 
@@ -247,8 +223,8 @@ func (s *session) branch(part func(then func()), then func()) {
 	s.doubts = true
 	part(func() {
 		s.doubts = before
-		if s.leaves == abandons {
-			s.leaves, s.status, s.guess = stays, 0, true
+		if s.Leaves == shell.Abandons {
+			s.Leaves, s.status, s.guess = shell.Stays, 0, true
 		}
 		then()
 	})
@@ -266,9 +242,9 @@ func (s *session) pass(part ...*syntax.Stmt) {
 func (s *session) finish(then func()) {
 	if s.onExit != nil {
 		list, status, guess := s.onExit, s.status, s.guess
-		s.onExit, s.leaves = nil, stays
+		s.onExit, s.Leaves = nil, shell.Stays
 		s.run(list, false, func() {
-			if s.leaves != exits {
+			if s.Leaves != shell.Exits {
 				s.status, s.guess = status, guess
 			}
 			s.finish(then)

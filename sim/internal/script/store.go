@@ -70,7 +70,7 @@ func s3(c *call) {
 		c.download(files[0])
 	case len(files) < 2 || !transfers[verb]:
 		c.unheardVerb(verb)
-	case files[0] == "-" && c.name == "aws" && !has(given, "expected-size") && c.in.room() > mostParts*partSize && c.value("AWS_CONFIG_FILE") == "" && !c.p.mentions("multipart_chunksize"):
+	case files[0] == "-" && c.name == "aws" && !has(given, "expected-size") && c.in.room() > mostParts*partSize && c.value("AWS_CONFIG_FILE") == "" && !c.p.setsPartSize():
 		c.fail(1, fmt.Sprintf("An error occurred (InvalidArgument) when calling the UploadPart operation: Part number must be an integer between 1 and 10000, inclusive: "+
 			"a stream of some %d GiB has more parts of 8 MiB. Tell its size with --expected-size", c.in.room()>>30))
 	case files[0] == "-":
@@ -223,4 +223,12 @@ func literal(key string) string {
 		return key[:at]
 	}
 	return key
+}
+
+// setsPartSize reports whether the script configures the size of the parts that aws uploads, or writes such a setting.
+func (p *Program) setsPartSize() bool {
+	return p.once("part size", func() bool {
+		return p.env.script().Runs("aws configure set *multipart_chunksize", "echo *multipart_chunksize",
+			"printf *multipart_chunksize", "cat multipart_chunksize")
+	})
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
@@ -13,23 +15,24 @@ import (
 // unsimulated are programs that copy databases or restore them, and do nothing here. Those with a word copy only if it is among their arguments.
 var unsimulated = map[string]string{
 	"pgbackrest": "", "wal-g": "", "wal-e": "", "barman": "", "barman-cloud-backup": "", "barman-cloud-restore": "", "pg_probackup": "", "pgcopydb": "",
-	"xtrabackup": "", "innobackupex": "", "mariabackup": "", "mariadb-backup": "", "mydumper": "", "myloader": "", "mysqlpump": "", "mysqlsh": "dump",
+	"xtrabackup": "", "innobackupex": "", "mariabackup": "", "mariadb-backup": "", "mydumper": "", "myloader": "", "mysqlpump": "", "mysqlsh": "*dump*",
 	"pbm": "", "redis-dump": "", "clickhouse-backup": "", "elasticdump": "", "arangodump": "", "arangorestore": "", "mongoexport": "", "mongoimport": "",
-	"k8up": "", "influx": "backup", "influxd": "backup", "neo4j-admin": "dump", "nodetool": "snapshot", "cockroach": "dump", "redis-cli": "rdb",
+	"k8up": "", "influx": "backup", "influxd": "backup", "neo4j-admin": "dump", "nodetool": "snapshot", "cockroach": "dump", "redis-cli": "--*rdb",
 }
 
 // isUnsimulated reports whether a command is one of them.
 func isUnsimulated(words []string) bool {
 	return slices.ContainsFunc(words, func(w string) bool {
 		with, is := unsimulated[path.Base(w)]
-		return is && isProgram(w) && strings.Contains(strings.ToLower(strings.Join(words, " ")), with)
+		run := settings.Command{Words: words}
+		return is && isProgram(w) && run.Is("* "+with)
 	})
 }
 
 // copiesNothing runs for a while, as a Job does whose data is not simulated.
 func copiesNothing(c *call) {
 	verb := trace.VerbDump
-	if restoring.MatchString(c.name + " " + strings.Join(c.args, " ")) {
+	if isRestore(settings.Script{{Words: append([]string{c.name}, c.args...)}}) {
 		verb = trace.VerbLoad
 	}
 	for _, word := range c.args {
@@ -61,8 +64,19 @@ func (p *Program) unwritten(file string) bool {
 	return false
 }
 
-// restoring matches command lines that restore a copy.
-var restoring = lazy.Regexp(`restore|tar -?x|tar .*--extract|unzip|copy-back|move-back|myloader|backup-fetch|recover|mongoimport|load-dump|loadDump`)
+// restoreName matches the names of images, programs and subcommands that restore a copy.
+var restoreName = lazy.Regexp(`restore|recover`)
+
+// isRestore reports whether some commands restore a copy.
+func isRestore(s settings.Script) bool {
+	extracts := func(c *settings.Command) bool {
+		given, _ := shell.Getopt(c.Words[1:], "fC")
+		return given.Has("x", "--extract") || len(c.Words) > 1 && strings.HasPrefix(c.Words[1], "x")
+	}
+	return s.NamedAfter(restoreName.MatchString) || slices.ContainsFunc(s.Of("tar"), extracts) ||
+		s.Runs("*unzip", "myloader", "mongoimport", "wal-? backup-fetch", "mysqlsh *load*dump") ||
+		s.HasOption("--copy-back", "--move-back")
+}
 
 // unseen tells, once for each script, that nothing is copied or restored, and runs for a while.
 func (c *call) unseen(verb, why string) {
@@ -83,10 +97,13 @@ func (env Environment) copier() string {
 // a database on a claim, or its image, its command or its Job is named after backups. gap is what is left out of it.
 func Silent(host workload.Host, env Environment, claim, gap string) workload.Program {
 	self, script := host.Self(), strings.Join(env.Command, " ")
+	commands := env.script()
+	env.Script = func() settings.Script { return commands }
+	named := backupImage.MatchString(self.Image()+" "+self.Container) || commands.NamedAfter(backupImage.MatchString)
 	switch {
 	case claim != "" && env.copier() != "":
 		env.Command = []string{imageProgram, "copying the files of the database on " + claim + " is not simulated", script}
-	case gap != "" && env.copier() == "" && backupImage.MatchString(self.Image()+" "+self.Container+" "+script):
+	case gap != "" && env.copier() == "" && named:
 		env.Command = []string{imageProgram, gap, script}
 	default:
 		return nil
@@ -108,7 +125,7 @@ const imageProgram = "not simulated"
 
 func runImage(c *call) {
 	verb := trace.VerbDump
-	if restoring.MatchString(strings.Join(c.args, " ")) {
+	if self := c.p.Self(); isRestore(c.p.env.script()) || restoreName.MatchString(self.Image()) {
 		verb = trace.VerbLoad
 	}
 	c.unseen(verb, strings.Join(c.args[:min(1, len(c.args))], ""))

@@ -28,6 +28,15 @@ type Settings struct {
 	followed map[string]Script // by container and command; "" is the start
 }
 
+// Script is the commands that a start, a hook or a probe may run.
+type Script = settings.Script
+
+// Command is one of them.
+type Command = settings.Command
+
+// Typed returns a command line that a person gives to a tool.
+func Typed(line string) Script { return settings.Typed(line) }
+
 // scripts returns those that were followed. Copies of the settings share them.
 func (s *Settings) scripts() map[string]Script {
 	if s.followed == nil {
@@ -173,7 +182,7 @@ func (s *Settings) Start() Script {
 			}
 		}
 	}
-	s.followed[""] = scriptOf(ways)
+	s.followed[""] = settings.ScriptOf(ways)
 	return s.followed[""]
 }
 
@@ -185,13 +194,13 @@ func (s *Settings) PreStop(c *corev1.Container) Script {
 	return s.follow(c.Name, c.Lifecycle.PreStop.Exec)
 }
 
-// Probe returns what a probe of the container runs. A request counts as a command that has only its path.
+// Probe returns what a probe of the container runs. A request counts as a command that has only its URL.
 func (s *Settings) Probe(probe *corev1.Probe) Script {
 	switch {
 	case probe == nil:
 		return nil
 	case probe.HTTPGet != nil:
-		return Typed("/" + strings.TrimPrefix(probe.HTTPGet.Path, "/"))
+		return settings.Get(probe.HTTPGet.Path)
 	}
 	return s.follow(s.Container, probe.Exec)
 }
@@ -203,7 +212,7 @@ func (s *Settings) follow(container string, exec *corev1.ExecAction) Script {
 	key := container + "\x00" + strings.Join(exec.Command, "\x00")
 	script, known := s.scripts()[key]
 	if !known {
-		script = scriptOf(s.Pod.Runs(container, exec.Command))
+		script = settings.ScriptOf(s.Pod.Runs(container, exec.Command))
 		s.followed[key] = script
 	}
 	return script

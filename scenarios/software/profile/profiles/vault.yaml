@@ -67,7 +67,7 @@ settings:
     type: bool
     is: >-
       !unsealed && has(container.readinessProbe) && (has(container.readinessProbe.exec) ?
-      container.readinessProbe.exec.command.join(' ').matches('(vault|bao) status[^|;?&]*$') :
+      probeNeeds('readinessProbe', 'vault status', 'bao status') :
       container.readinessProbe.?httpGet.?path.orValue('').contains('/v1/sys/health') &&
       !['sealed', 'uninit'].all(s, container.readinessProbe.httpGet.path.matches(s + 'code=[23]')))
     source: https://developer.hashicorp.com/vault/api-docs/system/health

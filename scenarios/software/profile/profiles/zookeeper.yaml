@@ -25,7 +25,7 @@ settings:
     source: "31z4/zookeeper-docker: 3.8.0/Dockerfile; confluentinc/kafka-images: zookeeper/Dockerfile.ubi8"
   logDir: {keys: [dataLogDir, data_log_dir], is: "size(imageVolumes) > 1 && size(files('/conf/zoo.cfg')) == 0 ? imageVolumes[1] : ''"}
   ensemble: {type: bool, is: "replicas > 1 && shape != 'separate'"}
-  hookWritesID: {type: bool, is: "container.?lifecycle.?postStart.?exec.?command.orValue([]).exists(word, word.contains('myid'))"}
+  hookWritesID: {type: bool, is: "container.?lifecycle.?postStart.hasValue() && touches('myid')"}
   oneID:
     type: bool
     is: >-
@@ -135,7 +135,7 @@ pitfalls:
   name: whitelist
   when: >-
     imageName == 'library/zookeeper' && since('3.5.3') && ['readinessProbe', 'startupProbe', 'livenessProbe'].exists(p,
-    container[?p].?exec.?command.orValue([]).join(' ').matches('ruok.*imok|imok.*ruok|mntr.*(grep|=)')) &&
+    probeNeeds(p, '* ruok', '* mntr')) &&
     !isSet('4lw.commands.whitelist', 'zookeeper.4lw.commands.whitelist') && !variable('ZOO_CFG_EXTRA').contains('whitelist')
   says: ZooKeeper answers its probe with "not in the whitelist"
   why: Since 3.5.3, ZooKeeper answers only srvr unless 4lw.commands.whitelist lists more. The pod never becomes Ready or keeps getting killed.

@@ -2,12 +2,13 @@ package etcd
 
 import (
 	"cmp"
+	"net/url"
+	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/software/profile"
 	manifest "statefulsim/scenarios/software/settings"
@@ -38,7 +39,8 @@ func settingsOf(n *member.Node) settings {
 	founds := config.Of(config.First).Sometimes(clusterState, "new") // a script may have both states
 	s.existing = own.ClusterState == lang.EtcdExisting || own.ClusterState == "" && !founds && config.Text(clusterState) == lang.EtcdExisting
 	hook := lang.EtcdNothing
-	if config.PreStop(n.Spec()).Uses("member remove", "bitnami/scripts/etcd/prestop") {
+	ofBitnami := func(c *workload.Command) bool { return c.Words[0] == "/opt/bitnami/scripts/etcd/prestop.sh" }
+	if stop := config.PreStop(n.Spec()); stop.Runs("etcdctl* member remove") || stop.Where(ofBitnami) != nil {
 		hook = lang.EtcdRemove
 	}
 	s.onStop, s.onStart = cmp.Or(own.OnStop, hook), cmp.Or(own.OnStart, scriptOf(n.Image(), config, hook))
@@ -50,7 +52,7 @@ const clusterState = "initial-cluster-state"
 // scriptOf returns what the start script does. Bitnami's replaces a member without data (bitnami/containers: libetcd.sh, etcd_initialize). Its
 // earlier charts, which set the initial cluster state, only add one.
 func scriptOf(image string, config *workload.Settings, hook string) string {
-	adds, removes := config.Start().Uses("member add"), config.Start().Uses("member remove")
+	adds, removes := config.Start().Runs("etcdctl* member add"), config.Start().Runs("etcdctl* member remove")
 	switch bitnami := strings.Contains(image, "bitnami"); {
 	case bitnami && !config.Has(clusterState), adds && removes && hook == lang.EtcdNothing:
 		return lang.EtcdReplace
@@ -67,13 +69,15 @@ func (s *settings) electionTimeout() time.Duration {
 // requestTimeout is config/config.go:ReqTimeout.
 func (s *settings) requestTimeout() time.Duration { return 5*time.Second + 2*s.electionTimeout() }
 
-var (
-	needsLeader = lazy.Regexp(`/health(\?|\s|["']|$)|/readyz(\?|\s|["']|$|/linearizable_read)|endpoint health|cluster-health|healthcheck\.sh|etcdctl.* (get|put) `)
-	needsNone   = lazy.Regexp(`serializable=true|exclude=linearizable_read|--consistency[= ]["']?s`)
-)
-
 // Asks reports whether a probe makes a linearizable read (etcdserver/api/etcdhttp/health.go). Bitnami's healthcheck.sh runs endpoint health.
 func (s *Server) Asks(probe *corev1.Probe) bool {
 	asked := s.Host.Settings().Probe(probe)
-	return asked.Matches(needsLeader) && !asked.Matches(needsNone)
+	if asked.Runs("etcdctl* endpoint health", "etcdctl* cluster-health", "etcdctl* get", "etcdctl* put",
+		"*healthcheck.sh") {
+		return asked.Value("consistency") != "s"
+	}
+	return slices.ContainsFunc(asked.URLs(), func(u url.URL) bool {
+		isLocal := u.Query().Get("serializable") == "true" || slices.Contains(u.Query()["exclude"], "linearizable_read")
+		return !isLocal && slices.Contains([]string{"/health", "/readyz", "/readyz/linearizable_read"}, u.Path)
+	})
 }

@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	manifest "statefulsim/scenarios/software/settings"
@@ -87,19 +86,30 @@ func founder(config *workload.Settings, replicas int) *workload.Settings {
 
 // forces reports whether a start script sets safe_to_bootstrap itself.
 func forces(config *workload.Settings) bool {
-	return workload.On(config.Variable(forceVariable), false) || config.Start().Matches(setsSafe)
+	return workload.On(config.Variable(forceVariable), false) || setsSafe(config.Start())
 }
 
-var (
-	setsSafe = lazy.Regexp(`^\S*sed .*safe_to_bootstrap.*1`)
-	// How a script asks whether another member is there.
-	looksAround = lazy.Regexp(`^\S*(\b(getent|nslookup|dig|ping|nc) |(mysql|mariadb)(-?admin)? .*(-h|--host)|/dev/tcp/)`)
-)
+func setsSafe(start workload.Script) bool {
+	edits := start.Of("sed")
+	return edits.LooksFor("safe_to_bootstrap") && edits.LooksFor("1")
+}
+
+// looksAround reports whether a script asks for other members.
+func looksAround(start workload.Script) bool {
+	return start.Runs("getent", "nslookup", "dig", "ping", "nc") || start.Connects() ||
+		start.Of(clients...).HasOption("-h*", "--host")
+}
+
+var clients = []string{"mysql", "mysqladmin", "mariadb", "mariadb-admin"}
+
+func foundsCluster(start workload.Script) bool {
+	return start.HasOption("--wsrep-new-cluster") || start.Runs("galera_new_cluster")
+}
 
 // whoBegins reads the start of the founder (kubernetes/contrib: peer-finder; percona/percona-docker: the entrypoints of XtraDB Cluster).
 func whoBegins(first *workload.Settings, pod *corev1.Pod) string {
 	start := first.Start()
-	founds := first.Has("wsrep-new-cluster") || start.Uses("wsrep-new-cluster", "galera_new_cluster")
+	founds := first.Has("wsrep-new-cluster") || foundsCluster(start)
 	script := founds || first.Sometimes("wsrep_cluster_address", "gcomm://")
 	switch {
 	case mysqld.Operated(pod):
@@ -108,9 +118,9 @@ func whoBegins(first *workload.Settings, pod *corev1.Pod) string {
 		return lang.BeginsFirst
 	case ofBitnami(first) || start.Of("peer-finder", "peer-list") != nil || first.Variable("K8S_SERVICE_NAME", "PXC_SERVICE") != "":
 		return lang.BeginsAlone
-	case script && start.Uses("safe_to_bootstrap") && !start.Matches(setsSafe):
+	case script && start.LooksFor("safe_to_bootstrap") && !setsSafe(start):
 		return lang.BeginsLast
-	case script && start.Matches(looksAround):
+	case script && looksAround(start):
 		return lang.BeginsFirstAlone
 	case founds && !foundsWhenEmpty(first):
 		return lang.BeginsFirst
@@ -121,9 +131,7 @@ func whoBegins(first *workload.Settings, pod *corev1.Pod) string {
 // foundsWhenEmpty reports whether a later start bootstraps, but only if a file on the volume is missing.
 func foundsWhenEmpty(first *workload.Settings) bool {
 	founding := slices.DeleteFunc(slices.Clone(first.Restarts()), func(way *manifest.Way) bool {
-		return !slices.ContainsFunc(way.Commands, func(c manifest.Command) bool {
-			return workload.Typed(strings.Join(c.Words, " ")).Uses("wsrep-new-cluster", "galera_new_cluster")
-		})
+		return !foundsCluster(manifest.ScriptOf([]*manifest.Way{way}))
 	})
 	return len(founding) > 0 && !slices.ContainsFunc(founding, func(way *manifest.Way) bool { return len(way.Absent) == 0 })
 }
@@ -148,8 +156,10 @@ func size(text string, usual int) int {
 
 // Asks reports whether a probe needs a Synced member of the Primary component. Percona's liveness-check.sh does not, and neither does a ping.
 func (s *Server) Asks(probe *corev1.Probe) bool {
-	return s.Host.Settings().Probe(probe).Uses("galera_online", "wsrep_ready", "wsrep_local_state", "wsrep_cluster_status", "clustercheck", "readiness-check",
-		"/readiness")
+	asked := s.Host.Settings().Probe(probe)
+	return asked.Reads("wsrep_ready", "wsrep_local_state*", "wsrep_cluster_status") ||
+		asked.HasOption("--galera_online") ||
+		asked.Runs("clustercheck*", "readiness-check*", "readiness*") || asked.Requests("readiness")
 }
 
 // Ready also fails while the port is closed.
@@ -177,5 +187,6 @@ func (s *Server) refuses(probe *corev1.Probe) bool {
 		return probe.TCPSocket.Port.IntValue() != 4567 && probe.TCPSocket.Port.StrVal != "galera"
 	}
 	asked := s.Host.Settings().Probe(probe)
-	return probe.Exec != nil && asked.Uses("mysql", "mariadb", "--connect") && !asked.Uses("pgrep", "pidof", "sst_in_progress", "liveness-check")
+	connects := asked.Runs(clients...) || asked.Runs("healthcheck.sh", "readiness-check*")
+	return connects && !asked.Runs("pgrep", "pidof", "liveness-check*") && !asked.Touches("sst_in_progress")
 }

@@ -180,17 +180,17 @@ func (s *Server) Command(command string, done func(error)) {
 	var err error
 	switch typed := workload.Typed(command); {
 	case command == await:
-	case typed.Uses("force_members") && (strings.Contains(command, "''") || strings.Contains(command, `""`)):
+	case typed.Sends("*force_members") && typed.Value("force_members") == "":
 		// The manual requires this after a forced view. The model keeps the list only until that view is installed.
-	case typed.Uses("force_members"):
+	case typed.Sends("*force_members"):
 		err = s.force(typed.Value("force_members"))
-	case typed.Uses("rebootClusterFromCompleteOutage"):
-		err = s.rebootCluster(typed.Uses("force"))
-	case !typed.Matches(bootstraps) && !strings.EqualFold(command, start) && !strings.EqualFold(command, clone):
+	case typed.Sends("rebootClusterFromCompleteOutage"):
+		err = s.rebootCluster(typed.Sends("force", "--force"))
+	case !bootstraps(typed) && !strings.EqualFold(command, start) && !strings.EqualFold(command, clone):
 		err = s.Unknown(command, start, bootstrap, forceMembers+"'POD,POD'", unforce, reboot, clone, await)
 	case s.inGroup():
 		err = errors.New("group replication is already running on " + s.ID)
-	case typed.Matches(bootstraps):
+	case bootstraps(typed):
 		s.bootstrap()
 	case strings.EqualFold(command, clone):
 		s.table.Clear()

@@ -2,13 +2,13 @@ package group
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/imageref"
-	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/database/member"
@@ -30,8 +30,12 @@ type settings struct {
 	expelTicks, majorityTicks, rejoinTries int
 }
 
-// bootstraps matches the statement that begins a group.
-var bootstraps = lazy.Regexp(`(?i)bootstrap.group\s*=\s*['"]?(on|1|true)`)
+// bootstraps reports whether a script sends the statement that begins a group.
+func bootstraps(script workload.Script) bool {
+	return slices.ContainsFunc(script.Values("bootstrap_group"), func(value string) bool {
+		return workload.On(value, false)
+	})
+}
 
 // readSettings takes the defaults from the manual: Group Replication System Variables.
 func readSettings(n *member.Node) settings {
@@ -41,7 +45,7 @@ func readSettings(n *member.Node) settings {
 		begins:        cmp.Or(options.Begins, whoBegins(config, n.Pod)),
 		first:         trace.Name(n.Pod.Namespace, n.Set.Name+"-"+strconv.Itoa(n.Database[0].Start)),
 		weight:        config.Number(50, "group_replication_member_weight"),
-		startsOnBoot:  config.On(true, "group_replication_start_on_boot") || config.Start().Uses(start),
+		startsOnBoot:  config.On(true, "group_replication_start_on_boot") || config.Start().Sends(start),
 		readOnly:      options.SuperReadOnly || config.On(false, "super_read_only"),
 		aborts:        config.Text("group_replication_exit_state_action") == "ABORT_SERVER",
 		expelTicks:    cmp.Or(int((options.ExpelTimeout+time.Second-1)/time.Second), config.Number(5, "group_replication_member_expel_timeout")),
@@ -49,7 +53,7 @@ func readSettings(n *member.Node) settings {
 		rejoinTries:   config.Number(3, "group_replication_autorejoin_tries"),
 	}
 	s.beginner = mysqld.Beginner(s.begins, options.Begins)
-	s.setsUp = s.begins != lang.BeginsPerson || config.Start().Uses(start, "group_replication_recovery", "addInstance") || hasInitScripts(config)
+	s.setsUp = s.begins != lang.BeginsPerson || config.Start().Sends(start, "group_replication_recovery", "addInstance") || hasInitScripts(config)
 	s.plainImage = imageref.Parse(n.Image()).Name == "mysql"
 	if s.begins == lang.BeginsOperator {
 		s.startsOnBoot, s.readOnly = true, true
@@ -78,9 +82,9 @@ func whoBegins(config *workload.Settings, pod *corev1.Pod) string {
 	switch start := config.Start(); {
 	case mysqld.Operated(pod):
 		return lang.BeginsOperator
-	case !start.Matches(bootstraps) && !mysqld.Variables(config.Of(config.First)).On(false, "group_replication_bootstrap_group"):
+	case !bootstraps(start) && !mysqld.Variables(config.Of(config.First)).On(false, "group_replication_bootstrap_group"):
 		return lang.BeginsPerson
-	case start.Uses("replication_group_members", "getCluster"):
+	case start.Sends("replication_group_members", "getCluster"):
 		return lang.BeginsFirstAlone
 	}
 	return lang.BeginsFirst
@@ -88,7 +92,9 @@ func whoBegins(config *workload.Settings, pod *corev1.Pod) string {
 
 // Asks reports whether a probe looks at the member's state in the group, as the readiness probes of operators do.
 func (s *Server) Asks(probe *corev1.Probe) bool {
-	return s.Host.Settings().Probe(probe).Uses("member_state", "replication_group_members", "readinessprobe.sh", "healthcheck readiness")
+	asked := s.Host.Settings().Probe(probe)
+	return asked.Reads("member_state", "replication_group_members") ||
+		asked.Runs("readinessprobe.sh", "healthcheck readiness")
 }
 
 // Ready passes for a member in a minority, whose MEMBER_STATE is still ONLINE.

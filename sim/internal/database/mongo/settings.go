@@ -34,34 +34,62 @@ func settingsOf(n *member.Node) settings {
 	}
 	timeout := cmp.Or(n.Options.ElectionTimeout, time.Duration(workload.Number(config.Start().Value("electionTimeoutMillis"), 0))*time.Millisecond, 10*time.Second)
 	bitnami := config.Variable("MONGODB_REPLICA_SET_MODE", "MONGODB_INITIAL_PRIMARY_HOST") != "" // libmongodb.sh adds members, and gives the first priority 5
-	script := bitnami || config.Start().Uses("rs.add(") || slices.ContainsFunc(n.Pod.Spec.Containers, func(c corev1.Container) bool { return sidecar.MatchString(c.Image) })
+	script := bitnami || config.Start().Sends("rs.add") || slices.ContainsFunc(n.Pod.Spec.Containers, func(c corev1.Container) bool { return sidecar.MatchString(c.Image) })
 	s := settings{
 		electionTicks: max(ticksPerBeat+1, int(timeout/tick)), writeConcern: own.WriteConcern, founder: slices.Contains(n.Listed(), n.ID),
 		scripted:     own.Adds == lang.MongoByScript || own.Adds == "" && script,
 		prefersFirst: own.Prefers == lang.MongoFirst || own.Prefers == "" && bitnami,
 	}
-	starts := config.Start().Uses("rs.initiate", "replSetInitiate")
-	founds := config.Variable("MONGODB_REPLICA_SET_MODE") == "primary" || starts && !config.Start().Matches(listsOthers)
-	s.initiates, s.blindly = s.scripted || starts, founds && !config.Start().Matches(looksAround)
+	starts := initiates(config.Start())
+	founds := config.Variable("MONGODB_REPLICA_SET_MODE") == "primary" ||
+		starts && !slices.ContainsFunc(config.Start(), listsOthers)
+	s.initiates, s.blindly = s.scripted || starts, founds && !looksAround(config.Start())
 	// If the next pod waits for the first to be a member, nobody can list them all.
-	s.grows = s.scripted || n.Options.Ready == lang.ReadyLeader || config.Probe(n.Spec().ReadinessProbe).Matches(asksState)
+	s.grows = s.scripted || n.Options.Ready == lang.ReadyLeader || asksState(config.Probe(n.Spec().ReadinessProbe))
 	return s
 }
 
-var (
-	sidecar = lazy.Regexp(`mongo.*sidecar|mongodb-agent`)
-	// listsOthers matches an rs.initiate() with several members, which fails if one of them is in a replica set.
-	listsOthers = lazy.Regexp(`(?s)nitiate.*\bhost\b.*\bhost\b`)
-	// looksAround matches a shell that connects to another host.
-	looksAround = lazy.Regexp(`^\S*mongo(sh)? .*(--host[= ]|mongodb://)([^l1]|l[^o]|1[^2])`)
-	// asksState matches a check that the member is PRIMARY or SECONDARY, as those scripts of Bitnami's chart make.
-	asksState = lazy.Regexp(`isWritablePrimary|\.ismaster|\.secondary|myState|rs\.status|readiness-probe\.sh|startup-probe\.sh`)
-)
+var sidecar = lazy.Regexp(`mongo.*sidecar|mongodb-agent`)
+
+func initiates(script workload.Script) bool { return script.Sends("rs.initiate", "replSetInitiate") }
+
+// listsOthers reports whether a command initiates a replica set of several members. That fails if one of them is in a
+// replica set already.
+func listsOthers(c *workload.Command) bool {
+	one := workload.Script{c}
+	return initiates(one) && one.Sent("host") > 1
+}
+
+// looksAround reports whether a script asks a server in another pod.
+func looksAround(script workload.Script) bool {
+	isOther := func(host string) bool {
+		return !strings.HasPrefix(host, "localhost") && !strings.HasPrefix(host, "127.")
+	}
+	for _, c := range script.Of("mongo", "mongosh") {
+		for i, word := range c.Words[1:] {
+			host, isOption := strings.CutPrefix(word, "--host=")
+			host, isURL := strings.CutPrefix(host, "mongodb://")
+			if (isOption || isURL || c.Words[i] == "--host") && isOther(host[strings.LastIndexByte(host, '@')+1:]) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// asksState reports whether a probe needs a primary or a secondary, as the two scripts of Bitnami's chart do.
+// The command isMaster alone succeeds in any state.
+func asksState(asked workload.Script) bool {
+	readsField := func(c *workload.Command) bool { return workload.Script{c}.Sent("isMaster") > 1 }
+	return asked.Reads("isWritablePrimary", "secondary", "myState", "rs.status") ||
+		slices.ContainsFunc(asked, readsField) ||
+		asked.Runs("readiness-probe.sh", "startup-probe.sh")
+}
 
 // Asks reports whether a probe fails. No usual one needs a primary: a secondary without one passes.
 func (s *Server) Asks(probe *corev1.Probe) bool {
 	role := s.role()
-	return probe.Exec != nil && s.Host.Settings().Probe(probe).Matches(asksState) && (s.Host.Stopping() || role != primary && role != secondary && role != arbiter)
+	return probe.Exec != nil && asksState(s.Host.Settings().Probe(probe)) && (s.Host.Stopping() || role != primary && role != secondary && role != arbiter)
 }
 
 // seatOf returns a member as a configuration lists it.

@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
@@ -145,15 +144,6 @@ func (p *Patroni) foreign() *trace.Trouble {
 	return t
 }
 
-// What a probe asks for (patroni/patroni: docs/rest_api.rst).
-var (
-	asksPrimary   = lazy.Regexp(`^/?$|/(?:primary|master|read-write)\b`)
-	asksLeader    = lazy.Regexp(`/leader\b`)
-	asksReplica   = lazy.Regexp(`/replica\b`)
-	asksReadiness = lazy.Regexp(`/readiness\b`)
-	asksPostgres  = lazy.Regexp(`/(?:health|read-only)\b|pg_isready|psql|^(?:5432|postgres.*)$`)
-)
-
 // Ready is the answer to the readiness probe.
 func (p *Patroni) Ready() error {
 	switch trouble := p.State().Trouble; {
@@ -171,19 +161,21 @@ func (p *Patroni) Probed(probe *corev1.Probe) error {
 		return nil
 	}
 	asked, passes := p.Host.Settings().Probe(probe), true
+	port := ""
 	if probe.TCPSocket != nil {
-		asked = workload.Typed(probe.TCPSocket.Port.String())
+		port = probe.TCPSocket.Port.String()
 	}
-	switch {
-	case asked.Matches(asksReadiness):
+	switch { // patroni/patroni: docs/rest_api.rst
+	case asked.Requests("readiness"):
 		passes = p.holds() || p.up() && (p.lenient || p.streaming)
-	case asked.Matches(asksPrimary):
+	case asked.Requests("primary", "master", "read-write"), probe.HTTPGet != nil && asked.URLs()[0].Path == "/":
 		passes = p.holds() && p.state == asPrimary
-	case asked.Matches(asksLeader):
+	case asked.Requests("leader"):
 		passes = p.holds()
-	case asked.Matches(asksReplica):
+	case asked.Requests("replica"):
 		passes = p.state == asStandby && !p.holds()
-	case asked.Matches(asksPostgres):
+	case asked.Requests("health", "read-only"), asked.Runs("pg_isready", "psql"),
+		port == "5432", strings.HasPrefix(port, "postgres"):
 		passes = p.up()
 	}
 	if passes {

@@ -237,7 +237,7 @@ func (r *Peer) Stop(ended func()) {
 	switch {
 	case r.peer == nil:
 		r.ended()
-	case r.wanted() || r.Options.Stays && !(r.isVault() && r.host.Settings().PreStop(r.Spec()).Uses("remove-peer")):
+	case r.wanted() || r.Options.Stays && !(r.isVault() && r.host.Settings().PreStop(r.Spec()).Sends("raft remove-peer")):
 		r.touch()
 		r.peer.Stop()
 	default:

@@ -100,7 +100,7 @@ func (r *Peer) joinsByHand() bool {
 		return c.Lifecycle != nil && c.Lifecycle.PostStart != nil || c.Name != r.Spec().Name && strings.Contains(c.Image, "vault")
 	}
 	return config.Has("storage.raft.path") && !config.Has(retryJoin) && config.Ways[0].Under(retryJoin) == nil &&
-		!config.Start().Uses("raft join") && !slices.ContainsFunc(r.Pod.Spec.Containers, helps)
+		!config.Start().Sends("raft join") && !slices.ContainsFunc(r.Pod.Spec.Containers, helps)
 }
 
 // unsealsItself reports whether a block or a variable gives Vault another seal than key shares.

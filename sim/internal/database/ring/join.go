@@ -15,7 +15,7 @@ import (
 const settleTime = 8 * time.Second
 
 // replaceFlags are the flags with which a new member takes the place of a dead one, in Cassandra and in ScyllaDB.
-var replaceFlags = []string{"replace_address", "replace_node_first_boot"}
+var replaceFlags = []string{"*replace*address*", "*replace*node*first*boot"}
 
 // newcomer returns the member's own entry. A volume without a host ID gets a new one.
 func (r *Ring) newcomer() entry {

@@ -21,7 +21,7 @@ func (r *Ring) Command(command string, done func(error)) {
 	switch {
 	case r.listed:
 		done(r.Unknown(command))
-	case workload.Typed(command).Uses(replaceFlags...):
+	case workload.Typed(command).Sends(replaceFlags...):
 		_, pod, _ := strings.Cut(command, "=")
 		done(r.replace(pod))
 	case is("drain"):

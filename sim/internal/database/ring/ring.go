@@ -143,8 +143,8 @@ func (r *Ring) Receive(from string, message any) {
 // Leave does what the preStop hook and the shutdown hook of the JVM do. Both drain (apache/cassandra: service/StorageService.java, initServer).
 func (r *Ring) Leave(ended func()) {
 	stop := func(error) { r.drain(func() { r.Node.Leave(ended) }) }
-	if hook := r.Host.Settings().PreStop(r.Spec()); !r.listed && hook.Uses("decommission") {
-		r.decommission(hook.Uses("--force"), stop)
+	if hook := r.Host.Settings().PreStop(r.Spec()); !r.listed && hook.Runs("nodetool decommission", "*decommission*") {
+		r.decommission(hook.Of("nodetool decommission", "*decommission*").HasOption("--force", "-f"), stop)
 		return
 	}
 	stop(nil)

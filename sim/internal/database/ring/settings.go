@@ -62,7 +62,7 @@ func (r *Ring) configured() settings {
 		relative: relatives[r.Options.Preset], copies: o.Copies, acks: min(cmp.Or(o.Acks, 1), o.Copies),
 		tokens:       min(max(config.Number(16, "num_tokens"), 1), mostTokens),
 		batch:        slices.Contains([]string{lang.SyncBatch, "group"}, cmp.Or(o.Sync, config.Text("commitlog_sync"))),
-		replaces:     config.Has("cassandra.replace_address", "cassandra.replace_address_first_boot", "replace_node_first_boot") || config.Start().Uses(replaceFlags...),
+		replaces:     config.Has("cassandra.replace_address", "cassandra.replace_address_first_boot", "replace_node_first_boot") || config.Start().Reads(replaceFlags...),
 		parity:       workload.Number(strings.TrimPrefix(config.Text("storage_class.standard"), "EC:"), -1),
 		drives:       drivesOf(config),
 		syncPeriod:   max(duration(config, "commitlog_sync_period", 10*time.Second), time.Millisecond),

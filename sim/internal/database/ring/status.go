@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/controller/lazy"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
@@ -143,8 +142,6 @@ func (r *Ring) standing() (role string, trouble *trace.Trouble) {
 	}
 }
 
-var upAndNormal = lazy.Regexp(`UN\b`)
-
 // Asks reports whether a probe needs a member that takes clients: it looks for UN in nodetool status, or uses the port for CQL.
 func (r *Ring) Asks(probe *corev1.Probe) bool {
 	switch {
@@ -154,7 +151,9 @@ func (r *Ring) Asks(probe *corev1.Probe) bool {
 		return strings.Contains(probe.HTTPGet.Path, "read") // the management API has /probes/readiness, ScyllaDB's sidecar /readyz
 	case probe.Exec != nil:
 		asked := r.Host.Settings().Probe(probe)
-		return asked.Matches(upAndNormal) || asked.Uses("ready", "readiness", "cqlsh", "9042", "statusbinary", "native transport")
+		return asked.LooksFor("UN", "native transport") || asked.UsesPort("9042") ||
+			asked.Runs("*ready*", "*readiness*", "cqlsh", "nodetool statusbinary") ||
+			asked.Requests("readiness", "readyz")
 	}
 	return false
 }

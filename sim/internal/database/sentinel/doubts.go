@@ -20,7 +20,7 @@ func (p *Process) doubtStart() {
 	if isProtected(config, p.Image()) {
 		doubt("it starts without a password and without protected-mode no, so a real one may refuse its replicas and Sentinels (DENIED)")
 	}
-	question := config.Start().Where(func(c workload.Command) bool { return workload.Script{c}.Uses(questions...) })
+	question := config.Start().Where(func(c *workload.Command) bool { return workload.Script{c}.Sends(questions...) })
 	host, port := question.Value("h"), workload.Number(question.Value("p"), 0)
 	if !p.asks || host == "" || !read.Known(host) || port == 0 {
 		return

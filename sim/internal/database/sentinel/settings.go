@@ -12,8 +12,6 @@ import (
 
 	"statefulsim/scenarios/lang"
 	read "statefulsim/scenarios/software/settings"
-	"statefulsim/scenarios/software/shell"
-	"statefulsim/scenarios/software/shell/texttools"
 	"statefulsim/sim/internal/database/member"
 	"statefulsim/sim/internal/database/single"
 	"statefulsim/sim/internal/workload"
@@ -67,7 +65,7 @@ func readSettings(n *member.Node) settings {
 		byName:          n.Options.Addresses == lang.AddressesDNS || n.Options.Addresses == "" && announcesNames(redis, sentinel),
 		fixedID:         sentinel.Has("sentinel.myid"),
 
-		asks:         o.Start == lang.StartAsk || o.Start == "" && redis.Start().Uses(questions...),
+		asks:         o.Start == lang.StartAsk || o.Start == "" && redis.Start().Sends(questions...),
 		handsOver:    o.PreStop == lang.PreStopFailover || o.PreStop == "" && hasFailoverHook(redis),
 		redisFile:    cmp.Or(o.RedisFile, keeper(redis), lang.KeptByContainer),
 		sentinelFile: cmp.Or(o.SentinelFile, keeper(sentinel), lang.KeptByVolume),
@@ -88,18 +86,19 @@ func announcesNames(redis, sentinel *workload.Settings) bool {
 		onlyIPs = isName == nil || monitor[1] == read.Hidden && redis.Start().Of("getent", "dig", "nslookup") != nil
 	}
 	names := sentinel.On(false, "sentinel.resolve-hostnames") && sentinel.On(false, "sentinel.announce-hostnames")
-	return names && !onlyIPs || redis.Start().Of("getent").Uses("-announce-")
+	return names && !onlyIPs || redis.Start().Runs("getent *-announce-*")
 }
 
 // hasFailoverHook reports whether a preStop hook forces a failover.
 func hasFailoverHook(config *workload.Settings) bool {
-	return slices.ContainsFunc(config.Pod.Spec.Containers, func(c corev1.Container) bool { return config.PreStop(&c).Uses("failover") })
+	return slices.ContainsFunc(config.Pod.Spec.Containers, func(c corev1.Container) bool { return config.PreStop(&c).Runs("*-cli failover", "*failover*") })
 }
 
 // asksPrimary reports whether a probe looks at the link to the primary, or pings the host that Bitnami's chart names as that.
 func asksPrimary(config *workload.Settings, probe *corev1.Probe) bool {
 	asked, host := config.Probe(probe), config.Variable("REDIS_MASTER_HOST", "VALKEY_PRIMARY_HOST")
-	return asked.Uses("master_link_status", "_master.sh", "_primary.sh") || host != "" && asked.Uses("-h "+host)
+	return asked.LooksFor("master_link_status") || asked.Runs("*_master.sh", "*_primary.sh") ||
+		slices.Contains(asked.Values("h"), host)
 }
 
 // keeper returns what keeps the file with which a server is started, or "" if the manifest does not say. A script that writes the file
@@ -152,13 +151,10 @@ func isSentinel(c *corev1.Container) bool {
 		return false
 	}
 	return strings.Contains(c.Name+" "+c.Image, "sentinel") ||
-		slices.ContainsFunc(shell.Listed(c.Command, c.Args), startsSentinel) ||
+		startsSentinel(read.Alone(c).Script(c.Name)) ||
 		slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.ContainerPort == 26379 })
 }
 
-// startsSentinel looks at all words, since the entrypoint of an image may stand before the program.
-func startsSentinel(c shell.Command) bool {
-	return !texttools.Has(c.Words[0]) && slices.ContainsFunc(c.Words, func(word string) bool {
-		return slices.Contains([]string{"redis-sentinel", "valkey-sentinel", "--sentinel"}, path.Base(word))
-	})
+func startsSentinel(start workload.Script) bool {
+	return start.Runs("*-sentinel", "*.sh *-sentinel") || start.HasOption("--sentinel")
 }

@@ -173,8 +173,8 @@ func (s *Server) Asks(probe *corev1.Probe) bool {
 		return false
 	}
 	asked := s.Host.Settings().Probe(probe)
-	return asked.Uses("zkServer.sh status", "zkCli.sh", "zookeeper-shell") ||
-		asked.Uses("srvr", "stat", "mntr") && asked.Uses("Mode", "zk_server_state", "leader", "follower")
+	return asked.Runs("zkServer.sh status", "zkCli.sh", "zookeeper-shell*") ||
+		asked.Sends("srvr", "stat", "stats", "mntr") && asked.LooksFor("Mode", "zk_server_state", "leader", "follower")
 }
 
 // Status returns its state.

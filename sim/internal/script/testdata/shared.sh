@@ -25,3 +25,4 @@ echo db-12 | grep -o '[0-9]*$'; echo a1b | grep -o '[0-9]*'; seq 12 | grep -c -e
 echo 'a+b' | grep 'a+b'; echo AB | grep -iE 'x|ab'; echo 'a$b' | grep 'a$b'; echo ab | grep -Fx a
 echo db-12 | sed 's/.*-//'; echo aa | sed -e 's/a/[&]/' -e 's|a|/|g'; seq 3 | sed '/2/d'; printf ab | sed -E 's/(a)(B)/\2\1/I'
 echo 'x ${A}' | sed 's/${A}/$1/'; echo a.b | sed 's/\(.*\)\.\(.*\)/\2/'
+set -- a; shift 2; echo $? $1; set -e; n=0; (( n++ )); echo unreached

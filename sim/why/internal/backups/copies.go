@@ -2,7 +2,6 @@ package backups
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -12,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
@@ -111,17 +111,16 @@ func endangered(s *Snapshot, c *keptCopy) (by *batchv1.CronJob, why string, dele
 		if stuck.ObjectOf(cron) != jobs.Of(c.By) || cron.Spec.Suspend != nil && *cron.Spec.Suspend {
 			continue
 		}
-		text := ""
-		for _, container := range slices.Concat(cron.Spec.JobTemplate.Spec.Template.Spec.InitContainers, cron.Spec.JobTemplate.Spec.Template.Spec.Containers) {
-			text += strings.Join(slices.Concat(container.Command, container.Args), " ") + " "
-			for _, v := range container.Env {
-				text += v.Value + " "
-			}
+		spec := cron.Spec.JobTemplate.Spec.Template.Spec
+		pod := stuck.ForReader(s, &corev1.Pod{ObjectMeta: cron.ObjectMeta, Spec: spec})
+		var script settings.Script
+		for _, container := range slices.Concat(spec.InitContainers, spec.Containers) {
+			script = append(script, pod.Script(container.Name)...)
 		}
 		switch {
-		case strings.Contains(text, path.Base(c.File)) || wroteTwice(s, c):
+		case script.Touches(path.Base(c.File)) || wroteTwice(s, c):
 			why = "its next Job" + nextStart(s, cron) + " replaces " + locate(s, c) + ", the last good copy"
-		case prunes.MatchString(text):
+		case prunes(script):
 			why, deletes = "its Jobs delete old copies and "+locate(s, c)+" is the last good one", true
 		default:
 			continue
@@ -131,8 +130,14 @@ func endangered(s *Snapshot, c *keptCopy) (by *batchv1.CronJob, why string, dele
 	return nil, "", false
 }
 
-// prunes matches scripts that delete old copies.
-var prunes = regexp.MustCompile(`-delete\b|xargs[^|;]* rm\b|-exec rm\b|\bforget\b|\brm\b[^|;&\n]*(\$\(|` + "`" + `)`)
+// prunes reports whether a script deletes files that it has looked up, as one does with old copies.
+func prunes(script settings.Script) bool {
+	lookedUp := func(c *settings.Command) bool {
+		return slices.ContainsFunc(c.Words, func(word string) bool { return path.Base(word) == settings.Hidden })
+	}
+	return script.Runs("find -delete", "find -exec* rm", "xargs rm", "restic forget") ||
+		script.HasOption("--delete") || slices.ContainsFunc(script.Of("rm", "* rm"), lookedUp)
+}
 
 // risks puts before other cures that a CronJob has to stop whose Jobs make no copies, and yet delete or replace good ones.
 func (l *lastJob) risks(f *Finding) {

@@ -17,7 +17,7 @@ import (
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
-	"statefulsim/scenarios/software/shell"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/jobs"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/measure"
@@ -123,9 +123,10 @@ func lacksTables(s *Snapshot, set *appsv1.StatefulSet, f *Finding) bool {
 
 // restores reports whether a container loads a copy into a database.
 func restores(c *corev1.Container) bool {
-	return slices.ContainsFunc(shell.Listed(c.Command, c.Args), func(run shell.Command) bool {
+	return slices.ContainsFunc(settings.Alone(c).Script(c.Name), func(run *settings.Command) bool {
 		readsFile := run.Fed || slices.Contains(run.Words, "-f")
-		return run.Is("pg_restore", "mongorestore") || run.Is("mysql", "mariadb", "psql") && readsFile
+		one := settings.Script{run}
+		return one.Runs("pg_restore", "mongorestore") || one.Runs("mysql", "mariadb", "psql") && readsFile
 	})
 }
 

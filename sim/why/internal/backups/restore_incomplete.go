@@ -15,6 +15,7 @@ import (
 	velerov1 "statefulsim/controller/addon/velero/v1"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/invariants"
 	"statefulsim/sim/record"
@@ -189,8 +190,13 @@ func unsaved(s *Snapshot, restore *velerov1.Restore, pod *corev1.Pod, namespace,
 	return true
 }
 
-// dumpHooks matches the lines in Velero's log about a hook that writes a copy into a volume.
-var dumpHooks = regexp.MustCompile(`dump|backup|export`)
+// dumpNames matches the names of programs and subcommands that write a copy.
+var dumpNames = regexp.MustCompile(`dump|backup|export`)
+
+// dumps reports whether the command of a hook runs one of them.
+func dumps(command []string) bool {
+	return settings.Alone(&corev1.Container{Command: command}).Script("").NamedAfter(dumpNames.MatchString)
+}
 
 // dumpFailed explains data that a hook of a backup was to copy, and has not; false says that there was none, or that it has.
 func dumpFailed(s *Snapshot, name, backup, pod string, f *Finding) bool {
@@ -200,7 +206,7 @@ func dumpFailed(s *Snapshot, name, backup, pod string, f *Finding) bool {
 	failed := last(func(l velero.Line) bool {
 		return l.Pod == pod && (l.Topic == velero.HookFailed || l.Topic == velero.HookTimedOut)
 	})
-	dump := last(func(l velero.Line) bool { return l.Pod == pod && slices.ContainsFunc(l.Command, dumpHooks.MatchString) })
+	dump := last(func(l velero.Line) bool { return l.Pod == pod && dumps(l.Command) })
 	if failed == nil || dump == nil {
 		return false
 	}

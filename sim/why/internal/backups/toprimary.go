@@ -9,14 +9,13 @@ import (
 	"statefulsim/controller/identity"
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/record"
+	"statefulsim/sim/why/internal/stuck"
 )
 
 // hostOption matches how a script names the server of its tool.
 var hostOption = lazy.Regexp(`(--host[= ]|-h ?)"?([\w.-]+)"?( --port[= ]\d+)?`)
-
-// replicaSet matches how mongod is told the name of its replica set.
-var replicaSet = lazy.Regexp(`(?:--replSet[= ]+|replSetName: *)"?([\w-]+)`)
 
 // toPrimary proposes the way to the primary for a Job that has reached another member: a Service that leads there or, for the tools of MongoDB, the names of all
 // members, among which they look for it themselves (mongodb.com/docs/database-tools/mongorestore, --host). It reports whether there is one.
@@ -45,9 +44,9 @@ func (l *lastJob) toPrimary(f *Finding) bool {
 			members = append(members, identity.PodName(set, identity.Start(set)+n)+"."+set.Spec.ServiceName)
 		}
 		of, notes := "rs0", []string{"rs0 stands for the name of the replica set"}
-		server := &set.Spec.Template.Spec.Containers[0]
-		if name := replicaSet.FindStringSubmatch(strings.Join(append(server.Command[:len(server.Command):len(server.Command)], server.Args...), " ")); name != nil {
-			of, notes = name[1], nil
+		pod := stuck.ForReader(l.Snapshot, &corev1.Pod{ObjectMeta: set.ObjectMeta, Spec: set.Spec.Template.Spec})
+		if name := pod.Script(pod.Spec.Containers[0].Name).Value("replSet"); name != "" && settings.Known(name) {
+			of, notes = name, nil
 		}
 		hosts := "--host " + of + "/" + strings.Join(members, ",")
 		told("with " + hosts + ", mongorestore finds the primary")

@@ -37,7 +37,7 @@ func ProbesAbsentMember(s *Snapshot, pod *corev1.Pod) *Finding {
 	var names []string
 	absent := ""
 	for _, name := range []string{"livenessProbe", "readinessProbe", "startupProbe"} {
-		etcd := handlers.ReadProbe(pods.ForReader(s, pod), c, probes[name]).Etcd
+		etcd := handlers.ReadProbe(stuck.ForReader(s, pod), c, probes[name]).Etcd
 		if !etcd.All && len(etcd.Asked) < 2 {
 			continue
 		}

@@ -12,8 +12,6 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/software/handlers"
-	"statefulsim/scenarios/software/profile"
-	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -95,7 +93,7 @@ func hookOf(c *corev1.Container) string {
 func hookLength(s *Snapshot, pod *corev1.Pod, c *corev1.Container) time.Duration {
 	switch hook := c.Lifecycle.PreStop; {
 	case hook.Exec != nil:
-		return handlers.ReadHook(ForReader(s, pod), c.Name, hook.Exec.Command).Takes
+		return handlers.ReadHook(stuck.ForReader(s, pod), c.Name, hook.Exec.Command).Takes
 	case hook.Sleep != nil:
 		return time.Duration(hook.Sleep.Seconds) * time.Second
 	}
@@ -141,16 +139,4 @@ func GivenUp(s *Snapshot, pod *corev1.Pod) *Finding {
 		stuck.Typed(kubecmd.On(pod).Delete(kubecmd.Force)).Warned("the old process may keep running alongside its replacement"),
 		stuck.Manual("for next time: give the "+kind+"Probe its own terminationGracePeriodSeconds of a few seconds"))
 	return f
-}
-
-// ForReader returns a pod as the reader of scripts takes it.
-func ForReader(s *Snapshot, pod *corev1.Pod) *settings.Pod {
-	w := profile.Workload{
-		Namespace: pod.Namespace, Service: pod.Spec.Subdomain,
-		Template: &corev1.PodTemplateSpec{ObjectMeta: pod.ObjectMeta, Spec: pod.Spec},
-		Objects:  snapshot.Configs(s.View, pod.Namespace),
-	}
-	read := w.Pod(0)
-	read.Name = pod.Name
-	return read
 }

@@ -2,7 +2,6 @@ package pods
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -41,7 +40,7 @@ func InitRuns(s *Snapshot, pod *corev1.Pod) *Finding {
 		}
 		if command := strings.Join(append(append([]string{}, spec.Command...), spec.Args...), " "); command != "" {
 			f.Details = append(f.Details, "it runs: "+command)
-			f.Details = append(f.Details, emptyServices(s, pod, command)...)
+			f.Details = append(f.Details, emptyServices(s, pod, spec.Name)...)
 			f.Cure = append(f.Cure, stuck.Manual("check what it is waiting for: "+command))
 		}
 		return f
@@ -49,11 +48,11 @@ func InitRuns(s *Snapshot, pod *corev1.Pod) *Finding {
 	return nil
 }
 
-// emptyServices describes which of the Services that a command names have no pod that is Ready.
-func emptyServices(s *Snapshot, pod *corev1.Pod, command string) (lines []string) {
-	words := strings.FieldsFunc(command, func(r rune) bool { return strings.ContainsRune(" \t\n;&|()'\"/:.", r) })
+// emptyServices describes which of the Services that the programs of a container are given have no pod that is Ready.
+func emptyServices(s *Snapshot, pod *corev1.Pod, container string) (lines []string) {
+	script := stuck.ForReader(s, pod).Script(container)
 	for service := range store.In[*corev1.Service](s.View, pod.Namespace) {
-		if len(service.Spec.Selector) == 0 || !slices.Contains(words, service.Name) {
+		if len(service.Spec.Selector) == 0 || !script.Addresses(service.Name) {
 			continue
 		}
 		serves := false

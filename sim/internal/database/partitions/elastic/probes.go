@@ -6,9 +6,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"statefulsim/controller/lazy"
 	"statefulsim/scenarios"
 	read "statefulsim/scenarios/software/settings"
+	"statefulsim/scenarios/software/shell"
 	"statefulsim/sim/internal/workload"
 	"statefulsim/sim/trace"
 )
@@ -20,20 +20,21 @@ type question struct {
 	once   bool // it leaves a file after its first success, and then asks only for an answer (elastic/helm-charts: statefulset.yaml)
 }
 
-var (
-	wantsColour = lazy.Regexp(`(?:wait_for_status=|^(?:e?grep|\[+|test) .*)(green|yellow)`)
-	failsOnCode = lazy.Regexp(`--fail|^\S*wget |^\S*curl\b.* -[a-zA-Z]*f`)
-)
+// failsOnCode reports whether a command fails if the status of its answer is an error.
+func failsOnCode(c *workload.Command) bool {
+	given, _ := shell.Getopt(c.Words[1:], "dHmouwX")
+	return c.Is("wget") || given.Has("--fail", "--fail-with-body") || c.Is("curl") && given.Has("f")
+}
 
 // heedsAnswer reports whether the result of a script depends on what the node answers. A health request that times out gets the status 408,
 // and curl succeeds with any status unless it has --fail. A shell sends a command to the background at an unquoted &, and goes on
 // (github.com/elastic/helm-charts/issues/691).
 func heedsAnswer(script workload.Script) bool {
-	reads := script.Where(func(c workload.Command) bool {
-		return !read.Known(c.Line+c.Input) && slices.Contains([]string{"grep", "egrep", "jq", "[", "[[", "test"}, c.Program())
+	reads := script.Where(func(c *workload.Command) bool {
+		return !read.Known(c.Line()+c.Input) && slices.Contains([]string{"grep", "egrep", "jq", "[", "[[", "test"}, c.Program())
 	})
-	waited := script.Where(func(c workload.Command) bool { return !c.Stays && !(c.Tested && script.Of("true") != nil) })
-	return reads != nil || waited.Matches(failsOnCode)
+	waited := script.Where(func(c *workload.Command) bool { return !c.Stays && !(c.Tested && script.Of("true") != nil) })
+	return reads != nil || slices.ContainsFunc(waited, failsOnCode)
 }
 
 // questionOf knows that _cluster/health needs a master unless it is local, and that the readiness port opens when the node has one.
@@ -44,16 +45,20 @@ func questionOf(probe *corev1.Probe, config *workload.Settings) question {
 	case probe.TCPSocket != nil:
 		q.master = probe.TCPSocket.Port.String() == config.Text("readiness.port")
 	case probe.Exec != nil:
-		if q.master = asked.Uses("readiness-port"); !heedsAnswer(asked) {
+		if q.master = asked.Runs("readiness-port*"); !heedsAnswer(asked) {
 			return q
 		}
 	}
-	if !asked.Uses("_cluster/health", "_cat/health") {
+	health := asked.Query("_cluster/health", "_cat/health")
+	if health == nil {
 		return q
 	}
-	q.master, q.once = !asked.Uses("local=true"), asked.Of("touch") != nil
-	if asked.Matches(wantsColour) {
-		if q.master, q.worst = true, green; asked.Uses("yellow") {
+	q.master, q.once = health.Get("local") != "true", asked.Of("touch") != nil
+	accepts := func(colour string) bool {
+		return slices.Contains(health["wait_for_status"], colour) || asked.LooksFor(colour)
+	}
+	if accepts("green") || accepts("yellow") {
+		if q.master, q.worst = true, green; accepts("yellow") {
 			q.worst = yellow
 		}
 	}
@@ -99,9 +104,9 @@ const (
 
 func hookOf(script workload.Script) hook {
 	switch {
-	case script.Uses("allocation.exclude"):
+	case script.Sends("allocation.exclude"):
 		return movesShards
-	case script.Uses("wait_for_status=green"):
+	case slices.Contains(script.Query("_cluster/health")["wait_for_status"], "green"):
 		return awaitsGreen
 	}
 	return nothing

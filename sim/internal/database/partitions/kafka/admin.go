@@ -33,17 +33,17 @@ func (s *Server) Command(command string, done func(error)) {
 		s.await(func() bool { return len(s.metadata.Partitions) > 0 && holds() }, func() { done(nil) })
 	}
 	switch {
-	case tool == "kafka-topics" && line.Uses("--under-replicated-partitions"):
+	case tool == "kafka-topics" && line.HasOption("--under-replicated-partitions"):
 		until(func() bool { return !s.metadata.underReplicated() })
 	case tool == "kafka-leader-election" && election == "preferred":
 		s.order(record{Does: doPrefer}, done)
 	case tool == "kafka-leader-election" && election == "unclean":
 		s.order(record{Does: doElect, Unclean: true}, done)
-	case tool == "kafka-reassign-partitions" && line.Uses("--verify"):
+	case tool == "kafka-reassign-partitions" && line.HasOption("--verify"):
 		until(func() bool {
 			return !slices.ContainsFunc(s.metadata.Partitions, func(p partition) bool { return p.Target != nil })
 		})
-	case tool == "kafka-reassign-partitions" && line.Uses("--execute") && line.Value("broker-list") != "":
+	case tool == "kafka-reassign-partitions" && line.HasOption("--execute") && line.Value("broker-list") != "":
 		s.order(record{Does: doReassign, Brokers: s.brokerList(line.Value("broker-list")), Replicas: workload.Number(line.Value("replication-factor"), 0)}, done)
 	default:
 		done(s.Unknown(command, commands...))

@@ -165,8 +165,10 @@ func (s *Server) Busy() bool {
 func (s *Server) Asks(probe *corev1.Probe) bool {
 	if probe.Exec != nil {
 		command := s.Host.Settings().Probe(probe)
-		return command.Uses("kafka-metadata-quorum") || s.isBroker && !command.Uses(strconv.Itoa(int(s.controllerPort))) &&
-			command.Uses("bootstrap-server", "broker-list", "kafka_readiness", "kcat", "kafkacat", "nc -z", "/dev/tcp/")
+		connects := command.HasOption("--bootstrap-server", "--broker-list") || command.Connects() ||
+			command.Runs("kafka[-_]readiness*", "kcat", "kafkacat", "nc -*z*")
+		return command.Runs("kafka-metadata-quorum*") ||
+			s.isBroker && connects && !command.UsesPort(strconv.Itoa(int(s.controllerPort)))
 	}
 	return s.isBroker && probe.TCPSocket != nil && lang.ProbedPort(s.Spec(), probe) != s.controllerPort
 }

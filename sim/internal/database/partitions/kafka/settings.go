@@ -58,7 +58,7 @@ func readSettings(n *member.Node) settings {
 	}
 	s := settings{
 		acks: "acks=all", unclean: config.On(false, "unclean.leader.election.enable"), flushes: config.Number(0, "log.flush.interval.messages") == 1,
-		controlledShutdown: config.On(true, "controlled.shutdown.enable"), hookWaits: config.PreStop(n.Spec()).Uses("under-replicated", "UnderReplicated"), controllerPort: controllerPort(n.Spec(), config),
+		controlledShutdown: config.On(true, "controlled.shutdown.enable"), hookWaits: config.PreStop(n.Spec()).Reads("*under*replicated*"), controllerPort: controllerPort(n.Spec(), config),
 		rack: layout.Zone(n, config, "broker.rack"), data: o.Data, ingest: o.Ingest, throttle: int64(config.Number(0, "follower.replication.throttled.rate")),
 		heartbeatInterval: millis(2000, "broker.heartbeat.interval.ms"), sessionTimeout: millis(9000, "broker.session.timeout.ms"),
 		registrationTimeout: millis(60000, "initial.broker.registration.timeout.ms"), fetchTimeout: millis(2000, "controller.quorum.fetch.timeout.ms"),

@@ -24,7 +24,9 @@ func Zone(n *member.Node, config *workload.Settings, names ...string) string {
 	fromLabel := slices.ContainsFunc(n.Spec().Env, func(v corev1.EnvVar) bool {
 		return v.ValueFrom != nil && v.ValueFrom.FieldRef != nil && strings.Contains(v.ValueFrom.FieldRef.FieldPath, "zone")
 	})
-	if strings.Contains(strings.ToLower(value), "zone") || fromLabel || config.Start().Uses("zone") {
+	start := config.Start()
+	looksUp := start.Reads("zone", "*-zone", "*_zone") || start.Touches("zone*") || start.Touches("*[-_]zone")
+	if strings.Contains(strings.ToLower(value), "zone") || fromLabel || looksUp {
 		return n.Zone
 	}
 	return ""

@@ -39,12 +39,12 @@ func (s *server) Command(text string, done func(error)) {
 		done(s.create(s.podsOf(args), workload.Number(flags.Value("cluster-replicas"), 0)))
 	case verb == "--cluster add-node" && len(args) == 2:
 		s.reach(args, done, func(both []*server) {
-			s.addNode(both[0], both[1], flags.Uses("--cluster-slave", "--cluster-replica"), s.podOf(flags.Value("cluster-master-id", "cluster-primary-id")), done)
+			s.addNode(both[0], both[1], flags.HasOption("--cluster-slave", "--cluster-replica"), s.podOf(flags.Value("cluster-master-id", "cluster-primary-id")), done)
 		})
 	case verb == "--cluster rebalance":
-		s.rebalanceAsTold(words, flags.Uses("--cluster-use-empty-"), done)
+		s.rebalanceAsTold(words, flags.HasOption("--cluster-use-empty-*"), done)
 	case verb == "--cluster fix":
-		done(s.fix(flags.Uses("--cluster-fix-with-unreachable-")))
+		done(s.fix(flags.HasOption("--cluster-fix-with-unreachable-*")))
 	default:
 		done(s.Unknown(text, known...))
 	}

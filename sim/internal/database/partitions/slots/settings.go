@@ -119,7 +119,7 @@ func ofImage(config *workload.Settings, name string, pod *workload.Settings, usu
 // correctsFile reports whether a script writes the addresses of other nodes to nodes.conf. The usual one that puts the pod's own address
 // into the line "myself" looks nothing up, and does not help.
 func correctsFile(start workload.Script) bool {
-	return start.Of("getent", "nslookup", "dig") != nil && start.Of("sed").Uses("nodes.conf")
+	return start.Of("getent", "nslookup", "dig") != nil && start.Of("sed").Touches("*nodes.conf")
 }
 
 // announcesName reports whether a member tells the others something else than its pod's address to find it by. Only cluster-announce-ip
@@ -147,7 +147,9 @@ func bytesOf(text string) int64 {
 }
 
 // hookFailsOver reports whether the preStop hook fails over.
-func (s *server) hookFailsOver() bool { return s.Host.Settings().PreStop(s.Spec()).Uses("failover") }
+func (s *server) hookFailsOver() bool {
+	return s.Host.Settings().PreStop(s.Spec()).Runs("*-cli failover", "*failover*")
+}
 
 // Asks reports whether a probe wants cluster_state:ok. PING succeeds whatever the state of the cluster. Bitnami's readiness script asks only until
 // it has had that answer once (bitnami/charts: bitnami/redis-cluster/templates/scripts-configmap.yaml).
@@ -156,5 +158,6 @@ func (s *server) Asks(probe *corev1.Probe) bool {
 		return false
 	}
 	asked := s.Host.Settings().Probe(probe)
-	return asked.Uses("cluster_state", "cluster check") && !(s.wasUp && asked.Of("touch") != nil)
+	needsCluster := asked.LooksFor("cluster_state") || asked.Runs("*-cli --cluster check")
+	return needsCluster && !(s.wasUp && asked.Of("touch") != nil)
 }

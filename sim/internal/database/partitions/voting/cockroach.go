@@ -46,7 +46,8 @@ func ranges(old bool) dialect {
 		deadAfter:   5 * time.Minute,
 		noData:      errors.New("the database does not exist yet"),
 		asks: func(_ *corev1.Probe, asked workload.Script) depth {
-			return depthIf(asked.Uses("ready=1", "ready=true", "_admin/v1/health", " sql", "node status"), serving)
+			ready := workload.On(asked.Query("health").Get("ready"), false) || asked.Requests("_admin/v1/health")
+			return depthIf(ready || asked.Runs("cockroach* sql", "cockroach* node status"), serving)
 		},
 		troubled: (*Server).notLive,
 		removed: trace.Trouble{Says: "the node was permanently removed from the cluster", Source: nodeShutdown,

@@ -83,7 +83,7 @@ func plain() dialect {
 	d.heartbeat, d.suspects = time.Second, window{3 * time.Second, 6 * time.Second}
 	d.removed = trace.Trouble{Says: "it was removed from the cluster", Rule: "A decommissioned member cannot return with its old data.", Source: "docs/parts.md"}
 	d.asks = func(_ *corev1.Probe, asked workload.Script) depth {
-		return depthIf(asked.Uses("ready"), serving)
+		return depthIf(asked.Sends("ready", "readyz") || asked.Runs("*ready*"), serving)
 	}
 	d.commands = []command{{"decommission POD…", `^decommission (.+)`, (*Server).decommission}, {"copies N", `^copies ([1-9])$`, (*Server).setCopies}}
 	return d

@@ -40,12 +40,12 @@ func nats(config *workload.Settings) dialect {
 
 // natsAsks tells the variants of /healthz apart (server/monitor.go, healthz).
 func natsAsks(_ *corev1.Probe, asked workload.Script) depth {
-	switch {
-	case !asked.Uses("healthz"):
+	switch health := asked.Query("healthz"); {
+	case health == nil:
 		return listening
-	case asked.Uses("js-enabled", "js-server-only"):
+	case health.Has("js-enabled"), health.Has("js-enabled-only"), health.Has("js-server-only"):
 		return process
-	case asked.Uses("js-meta-only"):
+	case health.Has("js-meta-only"):
 		return mapped
 	}
 	return current

@@ -44,7 +44,7 @@ func rabbit(config *workload.Settings, image string, copies int) dialect {
 		},
 	}
 	flags := config.Variable("RABBITMQ_FEATURE_FLAGS")
-	if beforeKhepri.MatchString(image) && !strings.Contains(flags, "khepri_db") && !config.Start().Uses("enable_feature_flag khepri_db") {
+	if beforeKhepri.MatchString(image) && !strings.Contains(flags, "khepri_db") && !config.Start().Runs("rabbitmqctl enable_feature_flag khepri_db") {
 		always := config.On(workload.On(config.Variable("RABBITMQ_FORCE_BOOT"), false), "rabbitmq_force_boot")
 		d.mnesia = &mnesia{always: always, pauses: config.Text("cluster_partition_handling") == "pause_minority"}
 		tries, each := config.Number(10, "mnesia_table_loading_retry_limit"), config.Number(30_000, "mnesia_table_loading_retry_timeout")
@@ -59,9 +59,10 @@ func rabbit(config *workload.Settings, image string, copies int) dialect {
 // rabbitAsks tells what needs only the Erlang runtime from what needs a node that has booted (rabbitmq.com/docs/monitoring, "Health Checks").
 func rabbitAsks(probe *corev1.Probe, asked workload.Script) depth {
 	if tcp := probe.TCPSocket; tcp != nil {
-		return depthIf(!workload.Typed(tcp.Port.String()).Uses("4369", "25672", "epmd", "dist"), serving)
+		return depthIf(!workload.Typed(tcp.Port.String()).Sends("4369", "25672", "*epmd*", "*dist*"), serving)
 	}
-	return depthIf(probe.HTTPGet != nil || asked.Uses("status", "check", "await_startup", "/api/"), serving)
+	checks := asked.Runs("rabbitmq* *status", "rabbitmq* *check*", "rabbitmq* await_startup", "*check*")
+	return depthIf(probe.HTTPGet != nil || checks || asked.Requests("api"), serving)
 }
 
 // watchDisk raises or clears the disk alarm. It goes off while some room is left, so the node itself runs on (rabbitmq.com/docs/disk-alarms).

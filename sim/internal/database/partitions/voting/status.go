@@ -139,7 +139,7 @@ func (s *Server) Probed(probe *corev1.Probe) error {
 		return nil
 	}
 	asked := s.Host.Settings().Probe(probe)
-	if s.alarmed != "" && asked.Uses("alarms") && (s.alarm || !asked.Uses("local_alarms")) {
+	if s.alarmed != "" && asked.Sends("*alarms") && (s.alarm || !asked.Sends("*local*alarms")) {
 		return errors.New("the disk alarm of " + s.alarmed + " is in effect")
 	}
 	return s.fails(s.asks(probe, asked))

@@ -230,7 +230,7 @@ func (s *Server) await(holds func() bool, then func()) {
 
 // Leave runs the preStop hook, and then hands over what it leads.
 func (s *Server) Leave(ended func()) {
-	waits := s.Host.Settings().PreStop(s.Spec()).Uses(quorumPlusOne)
+	waits := s.Host.Settings().PreStop(s.Spec()).Sends(quorumPlusOne)
 	if waits && s.quorumCritical() {
 		s.TellFact(trace.Headline, trace.VerbAwait, "", "in its preStop hook until every quorum queue can do without it", trace.HookWaits{})
 	}

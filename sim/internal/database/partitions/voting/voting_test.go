@@ -333,7 +333,7 @@ func TestProbesOfAMemberAlone(t *testing.T) {
 		return corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Path: path}}
 	}
 	run := func(command string) corev1.ProbeHandler {
-		return corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{command}}}
+		return corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: strings.Fields(command)}}
 	}
 	port := func(p string) corev1.ProbeHandler {
 		return corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.Parse(p)}}
