@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/software/shell"
 )
@@ -73,14 +74,24 @@ func (w *walker) find(text string) secret.Found {
 	return secret.Find(text, w.variables)
 }
 
-// adjoining handles a word that may be the rest of a password, or a command. A program or a file that nothing else
-// names is as unknown to a run as its stand-in.
+// leadingName matches the variable of an assignment, or the first directory of a path.
+var leadingName = lazy.Regexp(`^([\w.-]{2,})\+?=|^[.~]*/([\w.-]+)/`)
+
+// adjoining handles a word that may be the rest of a password, or a command. A program, a file or a variable that
+// nothing else names is as unknown to a run as its stand-in.
 func (w *walker) adjoining(word string) string {
 	w.reserve(word)
+	if w.pass != replacing {
+		return word
+	}
+	if m := leadingName.FindStringSubmatch(word); m != nil && w.known(m[1]+m[2]) {
+		return w.clear(word)
+	}
 	return mapFields(word, endsTerm, func(term string, _, _ int) string {
-		if w.pass != replacing || w.known(term) {
+		name := strings.TrimLeft(term, "-")
+		if w.known(term) || w.known(name) {
 			return term
 		}
-		return w.standIn(term)
+		return strings.TrimSuffix(term, name) + w.standIn(name)
 	})
 }

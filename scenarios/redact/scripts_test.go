@@ -20,6 +20,7 @@ var (
 		`password='@'`, `mysql -p"@" app`, `mysql "--password=@"`, `echo "password=@" >/tmp/a`,
 		`echo 'host=db password=@' | tee /tmp/a`, "{ cat <<E\nPASSWORD=@\nE\n}", "{ cat <<'E'\nrequirepass @\nE\n}",
 		`password='@'\''@'`, `token=zq"@"`, `sh -c "password='@';sync"`, `sh -c "password=\"@\";sync"`,
+		`vault login -token='@' >/tmp/env.sh`, `mysql --password='@' >/tmp/mysql`, `password="zq${X}@"`,
 	}
 	unquoted = []string{
 		`password=@`, `export PGPASSWORD=@`, `mysqldump -p@`, `redis-cli -a @`, `a=$(mysql -p@)`, `( token=@)`,
@@ -82,6 +83,25 @@ func TestMaskingHidesPasswordsAndKeepsWhatScriptsDo(t *testing.T) {
 		require.Equal(t, course(script), course(masked), "%s\n%s", script, masked)
 		require.Equal(t, script, table.Restored(masked))
 		require.Equal(t, masked, mask(New(), masked), "a written file reads the same")
+	})
+}
+
+// Such passwords break a script that lacks the quotes, but must not show for that.
+func TestNoPartOfAFoundPasswordShows(t *testing.T) {
+	statements := []string{
+		`ssh host mysqldump --password='@' app`, "kubectl exec x -- env PGPASSWORD='@' sh <<E\nsync\nE",
+		`watch redis-cli -a '@' info`, `sh -c "mysql --password="'@'`, `eval mysql --password="@"`,
+		`curl -u 'admin:@' host | sh`, `password=@`, `psql postgres://u:@` + "\x00h/db", "cat <<E\npassword=@\nE",
+	}
+	rapid.Check(t, func(t *rapid.T) {
+		password := rapid.StringMatching("zq[a-z]([;&|>=$/`+()7]{1,2}zq[a-z]|\\\\!zq){0,3}={0,2}").Draw(t, "password")
+		statement := rapid.SampledFrom(statements).Draw(t, "statement")
+		script := strings.NewReplacer("@", password, "\x00", "@").Replace(statement)
+		n := New().Object(parsed(`{args: [sh, -c, ` + source.JSONString("\n"+script) + `]}`))
+		masked := n.Get("args").Items()[2].Text
+		if !strings.Contains(password, "$(") { // the name of a variable that the kubelet fills in stays
+			require.NotContains(t, masked, "zq", script)
+		}
 	})
 }
 

@@ -44,17 +44,22 @@ func (f *finder) find() Found {
 	f.names()
 	f.first, f.tool = false, nil
 	f.forms()
+	return f.inOrder()
+}
+
+// inOrder returns what was found, without overlaps. A value counts more than a word that adjoins another.
+func (f *finder) inOrder() Found {
 	slices.SortStableFunc(f.Spans, func(a, b Span) int { return cmp.Or(a.From-b.From, int(b.Grade)-int(a.Grade)) })
 	var apart []Span
 	for _, s := range f.Spans {
-		if n := len(apart); n > 0 && apart[n-1].Adjoining && s.From < apart[n-1].To {
+		if n := len(apart); n > 0 && apart[n-1].Adjoining && !s.Adjoining && s.From < apart[n-1].To {
 			apart[n-1].To = s.From
 		}
 		if len(apart) == 0 || s.From >= apart[len(apart)-1].To {
 			apart = append(apart, s)
 		}
 	}
-	f.Spans = apart
+	f.Spans = slices.DeleteFunc(apart, func(s Span) bool { return s.Adjoining && s.From == s.To })
 	return f.Found
 }
 
@@ -63,7 +68,7 @@ func Value(text string, grade Grade) Found {
 	f := &finder{text: text, literals: []shell.Literal{{To: len(text)}}}
 	from := len(text) - len(strings.TrimLeft(text, blank))
 	f.literal(from, from+len(strings.Trim(text, blank)), grade, verbatim)
-	return f.Found
+	return f.inOrder()
 }
 
 type finder struct {
@@ -348,6 +353,9 @@ func (f *finder) literal(from, to int, grade Grade, plain func(string) string) {
 	}
 	if at := reference.FindStringIndex(text); at != nil {
 		text = text[:at[0]]
+		if grade == Password && !strings.Contains(text, "/") {
+			f.addAdjoining(from+at[1], from+at[1]+indexOrEnd(f.text[from+at[1]:to], blank), grade)
+		}
 	}
 	if grade == Password && location.MatchString(text) {
 		grade = Private

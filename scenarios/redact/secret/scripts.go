@@ -45,21 +45,44 @@ func (f *finder) literalsFrom(at int) []shell.Literal {
 // add adds a value, but none of a script's syntax. plain removes the escapes of its place.
 func (f *finder) add(from, to int, grade Grade, plain func(string) string) {
 	literals := f.literalsFrom(from)
+	inLiteral := len(literals) > 0 && literals[0].From <= from
 	switch {
-	case len(literals) > 0 && literals[0].From <= from && literals[0].Quoting == shell.Unparsed:
+	case inLiteral && literals[0].Quoting == shell.Unparsed:
 		f.span(from, to, grade, plain(f.text[from:to]))
-	case strings.IndexByte(operators, f.text[from]) >= 0 && (len(literals) == 0 || literals[0].From > from):
-		if from == 0 || f.text[from-1] <= ' ' { // as in: fetch_token >file
-			return
+		f.addAdjoining(to, f.endOfData(to, len(f.text)), grade)
+	case inLiteral || strings.IndexByte(operators, f.text[from]) < 0:
+		end := f.addLiterals(literals, from, to, grade, plain)
+		f.addAdjoining(end, max(to, f.endOfAttached(end)), grade)
+	case from > 0 && f.text[from-1] > ' ': // unlike in: fetch_token >file
+		f.addAdjoining(from, f.endOfAttached(from), grade)
+	}
+}
+
+// looseWord matches a reference, an escape such as \n, or a word between operators and quotes.
+var looseWord = lazy.Regexp(reference.String() + "|\\\\n|([^;&|<>()\\s\\x00\"'`$\\\\]+)")
+
+// addAdjoining adds all words between two positions, so that nothing of a value shows because it looks like a command.
+func (f *finder) addAdjoining(from, to int, grade Grade) {
+	for _, m := range looseWord.FindAllStringSubmatchIndex(f.text[from:to], -1) {
+		word := f.text[from+m[0] : from+m[1]]
+		isDescriptor := len(word) == 1 && isDigit(word[0])
+		if m[2] >= 0 && !isDescriptor && !syntax.IsKeyword(word) {
+			s := Span{From: from + m[0], To: from + m[1], Grade: grade, Value: word, Adjoining: true}
+			f.Spans = append(f.Spans, s)
 		}
-		to = from
-	default:
-		to = f.addLiterals(literals, from, to, grade, plain)
 	}
-	for _, s := range f.adjoining(to, len(f.text)) {
-		s.Grade = grade
-		f.Spans = append(f.Spans, s)
+}
+
+// longestTail keeps a text without blanks from being read again for each value.
+const longestTail = 256
+
+// endOfAttached returns the end of what an operator attaches to a value without a blank.
+func (f *finder) endOfAttached(at int) int {
+	rest := f.text[at:min(at+longestTail, len(f.text))]
+	if strings.IndexAny(rest, operators+"`") != 0 {
+		return at
 	}
+	return at + indexOrEnd(rest, blank+`"'`)
 }
 
 func (f *finder) span(from, to int, grade Grade, value string) {
@@ -88,11 +111,14 @@ func (f *finder) addLiterals(literals []shell.Literal, from, to int, grade Grade
 		}
 	}
 	if value, is := f.requoted(parts); is {
+		f.addAdjoining(from, parts[0].From, grade)
 		f.span(parts[0].From, at, grade, value)
 		return at
 	}
 	for _, l := range parts {
+		f.addAdjoining(from, l.From, grade)
 		f.span(l.From, l.To, grade, plain(f.text[l.From:l.To]))
+		from = l.To
 	}
 	return at
 }
@@ -120,31 +146,25 @@ func (f *finder) requoted(parts []shell.Literal) (value string, is bool) {
 var (
 	// attached matches operators and the word that follows them without a blank.
 	attached = lazy.Regexp("^[;&|<>()]+([^;&|<>()\\s\\x00\"'`$\\\\]+)")
-	// meant matches a word that has a purpose of its own: an assignment, a path or a file descriptor.
-	meant = lazy.Regexp(`^[A-Za-z_][\w.-]*\+?=|^[.~]*/|^[0-9-]$`)
+	// meant matches a word that has a purpose of its own: the next field of a connection string, or a closing tag.
+	meant = lazy.Regexp(`^[A-Za-z_][\w.-]*\+?=|^[.~]*/`)
 )
 
-// adjoining returns the words between two positions that only operators separate from a value.
-func (f *finder) adjoining(at, limit int) (all []Span) {
-	const longest = 256 // so that a text without blanks is not read again for each value
-	for limit = min(limit, at+longest); at < limit; {
-		m := attached.FindStringSubmatchIndex(f.text[at:limit])
-		if m == nil {
+// endOfData is endOfAttached for a text that no shell parses.
+func (f *finder) endOfData(at, limit int) int {
+	for limit = min(limit, at+longestTail); at < limit; {
+		m := attached.FindStringSubmatch(f.text[at:limit])
+		if m == nil || meant.MatchString(m[1]) {
 			break
 		}
-		word := f.text[at+m[2] : at+m[3]]
-		if meant.MatchString(word) || syntax.IsKeyword(word) {
-			break
-		}
-		all = append(all, Span{From: at + m[2], To: at + m[3], Value: word, Adjoining: true})
-		at += m[3]
+		at += len(m[0])
 	}
-	return all
+	return at
 }
 
 // widened returns the end of a value without quotes of its own. In data, an operator does not end it.
 func (f *finder) widened(from, to int) int {
-	if f.adjoining(to, len(f.text)) == nil {
+	if f.endOfData(to, len(f.text)) == to {
 		return to
 	}
 	literals := f.literalsFrom(from)
@@ -152,11 +172,7 @@ func (f *finder) widened(from, to int) int {
 		return to
 	}
 	in := literals[0]
-	words := f.adjoining(to, in.To)
-	if words == nil {
-		return to
-	}
-	end := words[len(words)-1].To
+	end := f.endOfData(to, in.To)
 	fillsLine := f.first && (end == len(f.text) || strings.IndexByte(endOfLine, f.text[end]) >= 0)
 	mayBeCommand := f.tool != nil && strings.Contains(f.text[in.From:from], " ") // as in a line for cron
 	if in.Quoting == shell.Unparsed && !fillsLine || mayBeCommand {

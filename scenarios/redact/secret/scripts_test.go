@@ -15,17 +15,17 @@ func TestMaskingKeepsTheSyntaxOfScripts(t *testing.T) {
 		return text
 	}
 	for script, want := range map[string]string{
-		"password=first;token=second&&serve": "password=***;token=***&&***",
+		"password=first;token=second&&serve": "password=***;******&&***",
 		"password='a;b|c'; serve":            "password='***'; serve",
 		"get_password ()\n{ :; }":            "get_password ()\n{ :; }",
 		"password=a&b":                       "password=***&***",
 		"password=a; serve":                  "password=***; serve",
-		"password=a$(cat b)":                 "password=***$(cat b)",
-		`password="a$(cat b)c"`:              `password="***$(cat b)***"`,
+		"password=a$(cat b)":                 "password=***$(*** b)",
+		`password="a$(cat b)c"`:              `password="***$(*** ***)***"`,
 		`password=a"b c"`:                    `password=***"***"`,
 		"# password=a;b":                     "# password=***",
 		"password=a(b":                       "password=***",
-		"mysql -pa>/b 2>&1":                  "mysql -p***>/b 2>&1",
+		"mysql -pa>/b 2>&1":                  "mysql -p***>*** 2>&1",
 		"fetch_token >out":                   "fetch_token >out",
 		"cat <<E\npassword=a;b\nE":           "cat <<E\npassword=***\nE",
 	} {

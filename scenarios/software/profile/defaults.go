@@ -105,6 +105,9 @@ var purposes = strings.Fields(`backup basedir bin ca cache cert certificate clas
 	dump endpoint extension health java key keystore log logging metric module pid plugin prefix relative repo route
 	script secret socket ssl temp template tls tmp tmpdir truststore uri url web`)
 
+// ofProcess are the variables with directories that any process has (environ(7), ld.so(8)).
+var ofProcess = []string{"HOME", "PATH", "LD_LIBRARY_PATH"}
+
 // hasOtherPurpose reports whether a directory is known not to be for the data: the manifests put files into it, a probe
 // requests it, or its key or its name says what it is for.
 func (e *evaluation) hasOtherPurpose(key, dir string) bool {
@@ -113,13 +116,15 @@ func (e *evaluation) hasOtherPurpose(key, dir string) bool {
 	if slices.ContainsFunc([]*corev1.Probe{c.ReadinessProbe, c.LivenessProbe, c.StartupProbe}, requests) {
 		return true
 	}
-	if file, _ := e.config.Way.Files.Open(dir); file != nil {
+	if file, _ := e.config.Way.Files.Open(dir); file != nil || slices.Contains(ofProcess, key) {
 		return true
 	}
 	words := secret.Words(key + " " + path.Base(dir))
 	isPurpose := func(word string) bool { return slices.Contains(purposes, strings.TrimSuffix(word, "s")) }
 	explained := slices.ContainsFunc(words, isPurpose) || e.config.Way.Files.Below(dir) != nil
-	aboutData := func(word string) bool { return slices.Contains([]string{"data", "datadir", "db", "dbpath"}, word) }
+	aboutData := func(word string) bool {
+		return slices.Contains([]string{"data", "datadir", "db", "dbpath", "index", "storage"}, word)
+	}
 	return explained && !slices.ContainsFunc(words, aboutData) // as in DATA_DIR=/tmp
 }
 

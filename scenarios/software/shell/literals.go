@@ -157,14 +157,20 @@ func (l *layout) writesScript(r *syntax.Redirect) bool {
 	return writes && (path.Ext(name) == ".sh" || slices.Contains(l.loaded, name))
 }
 
-// passesCode notes that a shell gets the arguments or the input of the commands in a statement.
+// passesCode notes that a shell gets the here-documents of a statement, and what it prints.
 func (l *layout) passesCode(st *syntax.Stmt) {
 	syntax.Walk(st, func(n syntax.Node) bool {
-		w, isWord := n.(*syntax.Word)
-		if isWord {
-			l.code[w] = true
+		switch n := n.(type) {
+		case *syntax.Redirect:
+			l.code[n.Word] = Feeds(n)
+		case *syntax.CallExpr:
+			prints := Command{Words: l.texts(n.Args...)}.Is("echo", "printf")
+			for _, w := range n.Args {
+				l.code[w] = prints
+			}
+			return false
 		}
-		return !isWord
+		return true
 	})
 }
 
@@ -183,9 +189,10 @@ func (l *layout) document(r *syntax.Redirect) {
 
 func (l *layout) parts(w *syntax.Word, parts []syntax.WordPart, quoting Quoting) {
 	word, _ := l.extent(w)
-	isCode := l.code[w] && l.depth < mostShells
 	for _, part := range parts {
 		from, to := l.extent(part)
+		hasSyntax := strings.ContainsAny(l.text[from:to], " \t\n;&|<>()")
+		isCode := l.code[w] && hasSyntax && l.depth < mostShells
 		inside := min(from+strings.IndexAny(l.text[from:to], `"'`)+1, to-1)
 		switch p := part.(type) {
 		case *syntax.Lit:

@@ -86,7 +86,11 @@ func (b *Budget) loaded(words []string, depth int) (names []string) {
 	} else if len(words) > 1 && (file == "." || file == "source") {
 		file = words[1]
 	}
-	names = []string{strings.Trim(path.Base(file), "${}")}
+	installed := !strings.ContainsAny(file, "/$") ||
+		slices.Contains([]string{"/bin", "/sbin", "/usr/bin", "/usr/sbin"}, path.Dir(file))
+	if file != words[0] || !installed { // a configuration file may be named after its program
+		names = []string{strings.Trim(path.Base(file), "${}")}
+	}
 	unexpanded := func(name string) (string, bool) { return "${" + name + "}", name != "IFS" }
 	for _, i := range Code(words) {
 		for _, c := range b.Commands(words[i], unexpanded) {

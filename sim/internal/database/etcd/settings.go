@@ -39,7 +39,9 @@ func settingsOf(n *member.Node) settings {
 	founds := config.Of(config.First).Sometimes(clusterState, "new") // a script may have both states
 	s.existing = own.ClusterState == lang.EtcdExisting || own.ClusterState == "" && !founds && config.Text(clusterState) == lang.EtcdExisting
 	hook := lang.EtcdNothing
-	ofBitnami := func(c *workload.Command) bool { return c.Words[0] == "/opt/bitnami/scripts/etcd/prestop.sh" }
+	ofBitnami := func(c *workload.Command) bool {
+		return c.Is("prestop.sh") && strings.Contains(n.Image()+c.Words[0], "bitnami")
+	}
 	if stop := config.PreStop(n.Spec()); stop.Runs("etcdctl* member remove") || stop.Where(ofBitnami) != nil {
 		hook = lang.EtcdRemove
 	}

@@ -82,7 +82,7 @@ func looksAround(script workload.Script) bool {
 func asksState(asked workload.Script) bool {
 	readsField := func(c *workload.Command) bool { return workload.Script{c}.Sent("isMaster") > 1 }
 	return asked.Reads("isWritablePrimary", "secondary", "myState", "rs.status") ||
-		slices.ContainsFunc(asked, readsField) ||
+		slices.ContainsFunc(asked, readsField) || asked.LooksFor("ismaster") ||
 		asked.Runs("readiness-probe.sh", "startup-probe.sh")
 }
 

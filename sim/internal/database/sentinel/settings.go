@@ -91,7 +91,10 @@ func announcesNames(redis, sentinel *workload.Settings) bool {
 
 // hasFailoverHook reports whether a preStop hook forces a failover.
 func hasFailoverHook(config *workload.Settings) bool {
-	return slices.ContainsFunc(config.Pod.Spec.Containers, func(c corev1.Container) bool { return config.PreStop(&c).Runs("*-cli failover", "*failover*") })
+	return slices.ContainsFunc(config.Pod.Spec.Containers, func(c corev1.Container) bool {
+		return config.PreStop(&c).Runs("*-cli failover", "nc failover", "*failover*",
+			"python* *failover*", "python* /*/*failover*")
+	})
 }
 
 // asksPrimary reports whether a probe looks at the link to the primary, or pings the host that Bitnami's chart names as that.

@@ -148,7 +148,8 @@ func bytesOf(text string) int64 {
 
 // hookFailsOver reports whether the preStop hook fails over.
 func (s *server) hookFailsOver() bool {
-	return s.Host.Settings().PreStop(s.Spec()).Runs("*-cli failover", "*failover*")
+	return s.Host.Settings().PreStop(s.Spec()).Runs("*-cli failover", "nc failover", "*failover*",
+		"python* *failover*", "python* /*/*failover*")
 }
 
 // Asks reports whether a probe wants cluster_state:ok. PING succeeds whatever the state of the cluster. Bitnami's readiness script asks only until
