@@ -141,15 +141,20 @@ func (w Workload) isOfReplica(name string) bool {
 	return strings.HasSuffix("-"+strings.TrimRight(name, "0123456789"), "-"+w.Names[0]+"-")
 }
 
-// ownPodFields are those by which the spec of a custom resource describes pods or volumes of its own.
-var ownPodFields = []string{"replicas", "instances", "image", "storage", "volumeClaimTemplate", "volumeClaimTemplates"}
+// describesPods reports whether the spec of a custom resource has pods or volumes of its own, at the top or in one of
+// its components.
+func describesPods(spec *source.Node) bool {
+	hasPods := func(n *source.Node) bool { return cmp.Or(n.Get("replicas"), n.Get("instances"), n.Get("image")) != nil }
+	hasVolumes := cmp.Or(spec.Get("storage"), spec.Get("volumeClaimTemplate"), spec.Get("volumeClaimTemplates")) != nil
+	return spec != nil && (hasVolumes || hasPods(spec) || slices.ContainsFunc(spec.Values, hasPods))
+}
 
 // isTargetOf reports whether a custom resource may act on the workload. One that has neither a target nor pods of its
 // own may be a policy for its whole namespace or cluster.
 func (w Workload) isTargetOf(resource *source.Node) bool {
 	namespace, spec := resource.TextAt("metadata", "namespace"), resource.Get("spec")
 	isNear := namespace == "" || namespace == w.Namespace || w.Namespace == corev1.NamespaceDefault // with apply -n
-	runsPods := slices.ContainsFunc(ownPodFields, func(field string) bool { return spec.Get(field) != nil })
+	runsPods := describesPods(spec)
 	targetsUs, hasTarget := slices.Contains(w.Names, resource.TextAt("metadata", "name")), false
 	walk("", spec, func(key string, n *source.Node) {
 		isNear = isNear || n.Text == w.Namespace

@@ -41,6 +41,7 @@ func TestOnlyWhatMayAffectAWorkloadLeavesItOpen(t *testing.T) {
 		custom("x", "shop", "replicas: 2, ruleSelector: {}"):               false,
 		custom("x", "shop", "image: a, source: data-wiki-db-0"):            true,
 		custom("keeper", "infra", "replicas: 3"):                           true,
+		custom("x", "shop", "server: {replicas: 2}"):                       false,
 		mounting("uploads"):                                                false,
 		mounting("data-wiki-db-1"):                                         true,
 	} {

@@ -193,6 +193,8 @@ rehearse:
     Of the recovery, in order: `name`, `tookSeconds` and `assumed`.
   recovered, tookSeconds, unserved: >
     Whether the runbook reached its end and clients are served, how long after the disaster, and the clients that are not.
+  down: >
+    The StatefulSets that no client uses, and that have no Ready pod at the end.
   failure: >
     The line at which the runbook failed, with its `error`, the last error of its `container`, and the lines that were `notReached`.
   alerts, unpaged: >
