@@ -127,7 +127,7 @@ func TestCardByParts(t *testing.T) {
 	require.Contains(t, card, "the partitions of db have 1 copy (default.replication.factor)")
 
 	card = string(text(t, cardOf(t, combined(threeCopies, twoInSync), "node-lost", "two-nodes"), 300))
-	require.Regexp(t, `after the loss of one node, all \d+ partitions take writes again within \d+ s, but clients keep trying the lost pod and need 30 s; after the loss of two nodes, none of the \d+ partitions takes writes until a node is back`, card)
+	require.Regexp(t, `after the loss of one node, all \d+ partitions take writes again within \d+ s, but clients keep trying the lost pod and need 40 s; after the loss of two nodes, none of the \d+ partitions takes writes until a node is back`, card)
 }
 
 // Advice that no YAML can follow is tried with the option that stands for it.
@@ -155,4 +155,6 @@ func TestOutageOfOnePart(t *testing.T) {
 	require.Equal(t, []any{44.0, 0.25, false}, worst(), "until the shard's next success")
 	rec.Requests, rec.Virtual = rec.Requests[:63], 73*time.Second
 	require.Equal(t, []any{43.0, 0.25, true}, worst(), "until the end")
+	rec.Requests[60].Until, rec.RecoveredAt = 72*time.Second, 71*time.Second
+	require.Equal(t, []any{41.0, 0.25, false}, worst(), "the last request has timed out after the recovery")
 }

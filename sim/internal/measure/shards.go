@@ -39,7 +39,11 @@ func (m *meter) shardOutages() []Outage {
 		last := byShard[shard][len(byShard[shard])-1]
 		for _, o := range m.outages(byShard[shard]) {
 			o.Shards = []string{shard}
-			if o.Open && o.Until-last.Until > stale && m.backSince(last) {
+			switch {
+			case !o.Open:
+			case m.rec.RecoveredAt > last.From: // a request may wait out its timeout although the shard is back
+				o.Open, o.Until = false, min(last.Until, m.rec.RecoveredAt)
+			case o.Until-last.Until > stale && m.backSince(last):
 				o.Open, o.Until = false, last.Until
 			}
 			each = append(each, o)
@@ -63,7 +67,7 @@ func (m *meter) shardOutages() []Outage {
 
 // backSince reports whether the shard of a failed request has recovered, although the client has not asked again.
 func (m *meter) backSince(failed record.Request) bool {
-	if failed.Part == "" || m.rec.RecoveredAt > failed.From {
+	if failed.Part == "" {
 		return true
 	}
 	if len(m.rec.Frames) == 0 || ActiveUntil(m.rec, m.Index) < m.rec.Virtual {
