@@ -18,6 +18,7 @@ func (b *baseScenario) inventory() inventory.List {
 		s := &b.Sets[i]
 		checked = append(checked, inventory.WorkloadOf(s.StatefulSet, b.Objects))
 		if why := b.Unseen(s); why != "" {
+			checked[i].Unread = true
 			set := inventory.Object{Kind: "StatefulSet", Namespace: s.Namespace, Name: s.Name}
 			l = append(l, inventory.Entry{Reason: inventory.UnreadSettings, Object: set, Detail: why})
 		}

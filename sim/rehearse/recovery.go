@@ -4,9 +4,13 @@ import (
 	"slices"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+
+	"statefulsim/controller/store"
 	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/internal/measure"
+	"statefulsim/sim/trace"
 )
 
 // runbook follows the runbook: how long each phase took, and where people could not go on. It returns when they were through, or when the
@@ -57,15 +61,19 @@ func failureOf(step *scenarios.Step, result *sim.StepResult) *Failure {
 
 func lineOf(step *scenarios.Step) Line { return Line{At: step.Pos.String(), Does: does(step)} }
 
-// noteDown lists what does not serve at the end. A cluster without power has been given up.
-func (r *Report) noteDown(rec *sim.Recording, run *measure.Run) {
+// noteDown lists what no longer serves at the end. A cluster without power has been given up.
+func (r *Report) noteDown(rec *sim.Recording, run *measure.Run, disaster time.Duration) {
 	for i := range run.Clients {
 		if measure.OutcomeFor(run.Clients[i:i+1], 0).Down {
 			r.Unserved = append(r.Unserved, rec.Scenario.Clients[i].Name)
 		}
 	}
 	for _, set := range run.DownWithoutClient() {
-		if !rec.Powerless(set.Cluster, rec.Virtual) {
+		home := rec.Of(set.Cluster)
+		namespace, name := trace.SplitName(set.Set)
+		before := home.Frames[measure.FrameAt(home, disaster-1)].Store
+		was, existed := store.Get[*appsv1.StatefulSet](before, namespace, name)
+		if existed && was.Status.ReadyReplicas > 0 && !rec.Powerless(set.Cluster, rec.Virtual) {
 			r.Down = append(r.Down, set.String())
 		}
 	}

@@ -39,7 +39,7 @@ type Report struct {
 	Recovered bool     `json:"recovered"`          // the runbook was followed to its end, and clients are served
 	Took      Seconds  `json:"tookSeconds"`        // if it recovered: from the disaster until then
 	Unserved  []string `json:"unserved,omitempty"` // the clients that no request succeeded for until the end
-	Down      []string `json:"down,omitempty"`     // the StatefulSets without a client that have no Ready pod at the end
+	Down      []string `json:"down,omitempty"`     // the StatefulSets without a client that have stayed down
 	Failure   *Failure `json:"failure,omitempty"`  // where the runbook could not be followed any further
 
 	Alerts  *verdict.Verdict `json:"alerts,omitempty"`  // if the run was judged by alerting rules
@@ -115,8 +115,8 @@ func Judge(rec *sim.Recording) *Report {
 	ended := r.runbook(rec, at)
 	run := measure.Of(rec)
 	served := run.ServedAgain(at, ended)
-	r.noteDown(rec, run)
-	r.Recovered = r.Failure == nil && len(r.Unserved) == 0
+	r.noteDown(rec, run, at)
+	r.Recovered = r.Failure == nil && len(r.Unserved)+len(r.Down) == 0
 	if served > ended {
 		r.Phases = append(r.Phases, Phase{Name: Serving, Took: Seconds(served - ended)})
 	}

@@ -285,7 +285,7 @@ func TestServedAgain(t *testing.T) {
 	}
 	rec.Requests = append(rec.Requests, sim.Request{From: 82 * s, Until: 90 * s, Outcome: invariants.Failed})
 	r := new(Report)
-	r.noteDown(rec, measure.Of(rec))
+	r.noteDown(rec, measure.Of(rec), 15*s)
 	require.Len(t, r.Unserved, 1)
 }
 

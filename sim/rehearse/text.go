@@ -117,6 +117,9 @@ func (r *Report) Reasons() (all []string) {
 	if len(r.Unserved) > 0 {
 		all = append(all, "not served at the end: "+strings.Join(r.Unserved, ", "))
 	}
+	if len(r.Down) > 0 {
+		all = append(all, "no Ready pod at the end: "+strings.Join(r.Down, ", "))
+	}
 	switch {
 	case r.Inconclusive:
 		all = append(all, "the data was not recovered, but a tool that copies or restores it is not simulated, so this says nothing about the runbook")
@@ -139,9 +142,6 @@ func (r *Report) Reasons() (all []string) {
 	}
 	if len(all) == 0 {
 		all = append(all, "recovered; the rehearsal sets no goals")
-	}
-	if len(r.Down) > 0 {
-		all = append(all, "no Ready pod at the end: "+strings.Join(r.Down, ", "))
 	}
 	if r.Passed && len(r.leftOut) > 0 {
 		all = append(all, "not simulated: "+r.leftOut.Summary())

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/sim/record"
 	"statefulsim/sim/view/inventory"
 )
 
@@ -63,12 +62,14 @@ func (c *Comparison) findLostVolumes() {
 // madeEphemeral returns the first directory that was stored on a lasting volume and no longer is, or "".
 func madeEphemeral(before, after []inventory.Volume) string {
 	var stored []string
-	for _, v := range record.Only(before, inventory.Volume.Stores) {
-		stored = append(stored, v.Paths...)
+	for _, v := range before {
+		if v.Stores() && !v.System {
+			stored = append(stored, v.Paths...)
+		}
 	}
 	isNew := func(dir string) bool { return !slices.Contains(stored, dir) }
 	mayHaveMoved := slices.ContainsFunc(after, func(v inventory.Volume) bool {
-		return v.Stores() && slices.ContainsFunc(v.Paths, isNew)
+		return v.Stores() && !v.System && slices.ContainsFunc(v.Paths, isNew)
 	})
 	for _, dir := range stored {
 		if mount, lasts := mountOf(dir, after); !lasts && (mount == dir || !mayHaveMoved) {

@@ -44,6 +44,7 @@ func TestAgentsMatterOnlyIfTheyCanWriteData(t *testing.T) {
     containers: [{name: main, image: 'agent:1', volumeMounts: [{name: host, mountPath: /host, readOnly: %t}]}]}}}}
 `
 	for text, verdict := range map[string]string{
+		fmt.Sprintf(agent, "/dev", false):       `^OPEN `,
 		fmt.Sprintf(agent, "/var/log", false):   `^SAME `,
 		fmt.Sprintf(agent, "/mnt/disks", true):  `^SAME `,
 		fmt.Sprintf(agent, "/mnt/disks", false): `^OPEN `,

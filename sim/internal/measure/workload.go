@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"statefulsim/controller/store"
+	"statefulsim/sim/record"
 )
 
 // Ref names a workload: the top controller of some pods, or a pod that has none.
@@ -105,8 +106,11 @@ func (w *Workload) Outcome() Outcome {
 	if w.Kind == "DaemonSet" {
 		return Outcome{}
 	}
-	_, outage := w.Outage()
-	return Outcome{Down: outage.Lasts, Downtime: outage.For, NeedsPerson: outage.Lasts || w.Short()+w.Stalled > 0}
+	o := Outcome{NeedsPerson: w.Short()+w.Stalled > 0}
+	for _, span := range record.Only([]Span{w.Down, w.NoMajority, w.NoPrimary}, Span.Caused) {
+		o = o.And(Outcome{Down: span.Lasts, NeedsPerson: span.Lasts, Downtime: span.For})
+	}
+	return o
 }
 
 // Hurt reports whether the workload had an outage, or is left with pods that do not serve.

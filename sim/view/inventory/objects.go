@@ -29,7 +29,7 @@ func reasonOf(n *source.Node) Reason {
 	isTest := strings.HasPrefix(n.TextAt("metadata", "annotations", "helm.sh/hook"), "test")
 	isNamed := n.TextAt("metadata", "name") != "" // kubectl applies nothing else
 	// What the agents of a DaemonSet keep on their nodes belongs to those.
-	holdsData := func(v Volume) bool { return v.Stores() && !(v.OnNode && kind.Kind == "DaemonSet") }
+	holdsData := func(v Volume) bool { return v.Stores() && !v.System && !(v.OnNode && kind.Kind == "DaemonSet") }
 	switch runsPods := controllers.has(kind.Group, kind.Kind); {
 	case isTest || !isNamed:
 		return Supporting
@@ -62,6 +62,7 @@ type Volume struct {
 	Paths    []string // where containers mount it, apart from init containers
 	Lasts    bool     // its data outlives the pod
 	OnNode   bool     // it is a hostPath
+	System   bool     // that path has the node's devices or settings
 	ReadOnly bool     // for all containers
 }
 
@@ -88,10 +89,12 @@ func Volumes(n *source.Node) (all []Volume) {
 		}
 		isInjected := slices.Contains(injected, from) ||
 			slices.Contains(credentialDrivers, volume.TextAt("csi", "driver"))
-		if isInjected || isSystemPath(volume.TextAt("hostPath", "path")) {
+		contains := func(dir string) bool { return strings.HasPrefix(volume.TextAt("hostPath", "path")+"/", dir) }
+		if isInjected || slices.ContainsFunc(logsAndSockets, contains) {
 			continue
 		}
 		v := Volume{Lasts: !slices.Contains(scratch, from), OnNode: from == "hostPath"}
+		v.System = slices.ContainsFunc(system, contains)
 		mounts := mountsOf(volume, pod.Get("containers"))
 		for _, mount := range mounts {
 			v.Paths = append(v.Paths, path.Clean(mount.TextAt("mountPath")))
@@ -115,8 +118,8 @@ func mountsOf(volume, containers *source.Node) (all []*source.Node) {
 	return all
 }
 
-// isSystemPath reports whether a hostPath has the node's own files, which agents use, rather than a workload's data.
-func isSystemPath(hostPath string) bool {
-	system := []string{"/dev/", "/etc/", "/proc/", "/run/", "/sys/", "/usr/share/", "/var/log/", "/var/run/"}
-	return slices.ContainsFunc(system, func(dir string) bool { return strings.HasPrefix(hostPath+"/", dir) })
-}
+// These directories have the node's own files, which agents use, rather than a workload's data.
+var (
+	logsAndSockets = []string{"/run/", "/var/log/", "/var/run/"}
+	system         = []string{"/dev/", "/etc/", "/proc/", "/sys/", "/usr/share/"}
+)

@@ -3,7 +3,6 @@ package inventory
 import (
 	"cmp"
 	"encoding/json"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,17 +20,21 @@ import (
 // Workload is the pods that a result is about, as far as other objects can refer to them.
 type Workload struct {
 	Namespace string
-	Names     []string // its own, and those of its Service and of its operator's resource
-	Labels    map[string]string
+	Names     []string            // its own, and those of its Service and of its operator's resource
+	Labels    []map[string]string // of its pods, its controller and its PVCs
 	Pod       *corev1.PodSpec
-	Config    []string // the contents of the ConfigMaps that the pods use
+	Config    []corev1.EnvVar // the entries of the ConfigMaps and Secrets that the pods use
+	Unread    bool            // it has further settings, which sim cannot read
 }
 
 // WorkloadOf describes one of the StatefulSets in some manifests.
 func WorkloadOf(set *appsv1.StatefulSet, manifests []lang.Manifest) Workload {
 	w := Workload{
 		Namespace: set.Namespace, Names: []string{set.Name, cmp.Or(set.Spec.ServiceName, set.Name)},
-		Labels: set.Spec.Template.Labels, Pod: &set.Spec.Template.Spec,
+		Labels: []map[string]string{set.Spec.Template.Labels, set.Labels}, Pod: &set.Spec.Template.Spec,
+	}
+	for _, pvc := range set.Spec.VolumeClaimTemplates {
+		w.Labels = append(w.Labels, pvc.Labels)
 	}
 	for _, owner := range set.OwnerReferences {
 		w.Names = append(w.Names, owner.Name)
@@ -44,11 +47,29 @@ func WorkloadOf(set *appsv1.StatefulSet, manifests []lang.Manifest) Workload {
 		if m.MadeFor != nil && m.Object.GetName() == set.Name {
 			w.Names = append(w.Names, ObjectOf(m.MadeFor.Sources[0]).Name)
 		}
-		if c, is := m.Object.(*corev1.ConfigMap); is && strings.Contains(string(spec), strconv.Quote(c.Name)) {
-			w.Config = slices.AppendSeq(w.Config, maps.Values(c.Data))
+		if strings.Contains(string(spec), strconv.Quote(m.Object.GetName())) {
+			w.Config = append(w.Config, entriesOf(m.Object)...)
 		}
 	}
 	return w
+}
+
+// entriesOf returns the data of a ConfigMap or a Secret, in any order.
+func entriesOf(object lang.Object) (all []corev1.EnvVar) {
+	var texts map[string]string
+	switch o := object.(type) {
+	case *corev1.ConfigMap:
+		texts = o.Data
+	case *corev1.Secret:
+		texts = o.StringData
+		for key, value := range o.Data {
+			all = append(all, corev1.EnvVar{Name: key, Value: string(value)})
+		}
+	}
+	for key, value := range texts {
+		all = append(all, corev1.EnvVar{Name: key, Value: value})
+	}
+	return all
 }
 
 // For marks the objects that cannot affect any of some workloads. A result about those still names them, but may pass.
@@ -71,8 +92,10 @@ func (l List) Concerning(view *store.View, about func(pod store.Key) bool) List 
 		if about(store.KeyOf(pod)) {
 			of := measure.OwnerOf(pod, view)
 			owners[Object{of.Kind, of.Namespace, of.Name}] = true
-			workloads = append(workloads,
-				Workload{Namespace: of.Namespace, Names: []string{of.Name}, Labels: pod.Labels, Pod: &pod.Spec})
+			workloads = append(workloads, Workload{
+				Namespace: of.Namespace, Names: []string{of.Name},
+				Labels: []map[string]string{pod.Labels}, Pod: &pod.Spec,
+			})
 		}
 	}
 	return l.For(workloads...).Where(func(e Entry) bool {
@@ -89,7 +112,7 @@ func (l List) Concerning(view *store.View, about func(pod store.Key) bool) List 
 // mayAffect is true unless the entry's manifest shows that it is about something else than the workload.
 func (e Entry) mayAffect(w Workload) bool {
 	switch {
-	case e.Node == nil:
+	case e.Node == nil, w.Unread:
 		return true
 	case e.Reason == DataOutsideSet:
 		return w.calls(e.Object) || w.sharesPVC(e)
@@ -99,27 +122,31 @@ func (e Entry) mayAffect(w Workload) bool {
 	return true
 }
 
-// address finds the first label of a host name: in a URL, before a port, or in the name of a Service.
-var address = lazy.Regexp(`(?://|@)([a-z][\w-]*)|([a-z][\w-]*)(?:\.[\w-]+)*(?::\d|\.svc\b)`)
+var (
+	// word finds what may be a host name, with its first label. The parts of a path are none.
+	word = lazy.Regexp(`(?:^|//|[^\w./-])([a-z][\w-]*)`)
+	// account matches the variables for a user or a database, which are often named after the application.
+	account = lazy.Regexp(`(?i)(^|[_-])(db|database|user|password)(_?name)?$`)
+)
 
-// calls reports whether the workload has the address of an object. The names of an object's Services and pods usually
-// begin with its own.
+// calls reports whether the settings of the workload may have the address of an object. The names of an object's
+// Services and pods usually begin with its own.
 func (w Workload) calls(o Object) bool {
-	texts := slices.Clone(w.Config)
+	settings := slices.Clone(w.Config)
 	for _, c := range slices.Concat(w.Pod.InitContainers, w.Pod.Containers) {
-		texts = slices.Concat(texts, c.Command, c.Args)
-		for _, v := range c.Env {
-			if strings.Contains(strings.ToUpper(v.Name), "HOST") {
-				v.Value = "//" + v.Value
-			}
-			texts = append(texts, v.Value)
-		}
+		command := corev1.EnvVar{Value: strings.Join(slices.Concat(c.Command, c.Args), " ")}
+		settings = append(append(settings, command), c.Env...)
 	}
-	for _, match := range address.FindAllStringSubmatch(strings.Join(texts, "\n"), -1) {
-		isOf := func(name string) bool { return strings.HasPrefix(match[1]+match[2]+"-", name+"-") }
-		fitsBetter := func(own string) bool { return len(own) > len(o.Name) && isOf(own) }
-		if isOf(o.Name) && !slices.ContainsFunc(w.Names, fitsBetter) {
-			return true
+	for _, setting := range settings {
+		if account.MatchString(setting.Name) && !strings.ContainsAny(setting.Value, ":.") {
+			continue
+		}
+		for _, match := range word.FindAllStringSubmatch(setting.Value, -1) {
+			isOf := func(name string) bool { return strings.HasPrefix(match[1]+"-", name+"-") }
+			fitsBetter := func(own string) bool { return len(own) > len(o.Name) && isOf(own) }
+			if isOf(o.Name) && !slices.ContainsFunc(w.Names, fitsBetter) {
+				return true
+			}
 		}
 	}
 	return false
@@ -163,16 +190,19 @@ func (w Workload) isTargetOf(resource *source.Node) bool {
 		case strings.HasSuffix(key, "targetref"):
 			hasTarget = true
 		case key == "nodeselector", key == "namespaceselector":
-		case strings.HasSuffix(key, "selector") && !runsPods:
-			hasTarget, targetsUs = true, targetsUs || w.mayMatch(n)
+		case strings.HasSuffix(key, "selector"):
+			// An empty one may be for other things, as the ruleSelector of a Prometheus is.
+			isForPods := !runsPods || len(n.Values) > 0 || key == "selector" || key == "podselector"
+			matches := func(labels map[string]string) bool { return mayMatch(n, labels) }
+			hasTarget, targetsUs = true, targetsUs || isForPods && slices.ContainsFunc(w.Labels, matches)
 		}
 	})
 	return isNear && (targetsUs || !hasTarget && !runsPods)
 }
 
-// mayMatch reports whether a selector may select the pods. These get further labels while they run, so only a label
+// mayMatch reports whether a selector may match some labels. Pods get further labels while they run, so only a label
 // with another value rules that out, or the lack of all its labels.
-func (w Workload) mayMatch(selector *source.Node) bool {
+func mayMatch(selector *source.Node, given map[string]string) bool {
 	labels, wanted, found := cmp.Or(selector.Get("matchLabels"), selector), 0, 0
 	for i, key := range labels.Keys {
 		value := labels.Values[i].Text
@@ -180,7 +210,7 @@ func (w Workload) mayMatch(selector *source.Node) bool {
 			continue
 		}
 		wanted++
-		if own, has := w.Labels[key.Name]; has && own != value {
+		if own, has := given[key.Name]; has && own != value {
 			return false
 		} else if has {
 			found++

@@ -13,7 +13,9 @@ import (
 
 func TestOnlyWhatMayAffectAWorkloadLeavesItOpen(t *testing.T) {
 	db := inventory.Workload{
-		Namespace: "shop", Names: []string{"wiki-db"}, Labels: map[string]string{"tier": "data"},
+		Namespace: "shop", Names: []string{"wiki-db"},
+		Labels: []map[string]string{{"tier": "data"}, {"team": "a"}},
+		Config: []corev1.EnvVar{{Name: "SERVERS", Value: "one,two"}},
 		Pod: &corev1.PodSpec{Containers: []corev1.Container{{
 			Args: []string{"--self=wiki-db-0.peers:7000", "--locks=keeper-client.infra:2181"},
 			Env:  []corev1.EnvVar{{Name: "DATABASE", Value: "wiki"}},
@@ -42,6 +44,8 @@ func TestOnlyWhatMayAffectAWorkloadLeavesItOpen(t *testing.T) {
 		custom("x", "shop", "image: a, source: data-wiki-db-0"):            true,
 		custom("keeper", "infra", "replicas: 3"):                           true,
 		custom("x", "shop", "server: {replicas: 2}"):                       false,
+		custom("two", "shop", "replicas: 3"):                               true,
+		custom("x", "shop", "replicas: 0, selector: {team: a}"):            true,
 		mounting("uploads"):                                                false,
 		mounting("data-wiki-db-1"):                                         true,
 	} {

@@ -43,7 +43,7 @@ func TestAFixThatLosesDataSaysSo(t *testing.T) {
 		at := slices.IndexFunc(harms, func(h harm.Harm) bool { return h.Cause.Kind == cause })
 		require.NotEqual(t, -1, at, cause)
 		assert.Len(t, harms[at].Remedy.Destroys, 2, cause)
-		assert.Regexp(t, `^The only fix .* loses data: .* app-0 is in the emptyDir data`, remedyOf(&harms[at]))
+		assert.Regexp(t, `^Tried: .* This loses data: .* app-0 is in the emptyDir data`, remedyOf(&harms[at]))
 	}
 }
 

@@ -142,8 +142,8 @@ func (p *Plan) play(ctx context.Context, number int) (Row, error) {
 	})))
 	again := func(changes []harm.Change) ([]harm.Harm, error) {
 		rec, o, err := p.run(ctx, row.Failure, changes)
-		if errors.Is(err, errEndlessChange) {
-			return row.Harms, nil
+		if errors.Is(err, harm.ErrEndless) {
+			return nil, err
 		}
 		if err != nil {
 			return nil, defect.Unexpected(ctx, err)
@@ -153,9 +153,6 @@ func (p *Plan) play(ctx context.Context, number int) (Row, error) {
 	row.Bugs, err = harm.Mend(row.item(), row.Harms, again)
 	return row, err
 }
-
-// errEndlessChange says that a failure never began, as when kubectl delete waits for a finalizer.
-var errEndlessChange = errors.New("a change has not ended")
 
 // run plays a failure after some changes.
 func (p *Plan) run(ctx context.Context, f Failure, changes []harm.Change) (*sim.Recording, *whatif.Outcome, error) {
@@ -183,7 +180,7 @@ func (p *Plan) runOnce(ctx context.Context, f Failure, changes []harm.Change, sh
 		return nil, nil, fmt.Errorf("%s %s: %w", f.Kind, f.Target, err)
 	}
 	if first > 0 && !rec.Steps[first].Began {
-		return nil, nil, errEndlessChange
+		return nil, nil, harm.ErrEndless
 	}
 	o := whatif.ReadWith(rec, p.databases, first)
 	for _, failed := range o.Failed {

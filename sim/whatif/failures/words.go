@@ -8,6 +8,7 @@ import (
 	"statefulsim/controller/kubectl/cmdline"
 	"statefulsim/controller/words"
 	"statefulsim/sim/internal/measure"
+	"statefulsim/sim/record"
 	"statefulsim/sim/view/inventory"
 	"statefulsim/sim/whatif"
 	"statefulsim/sim/whatif/harm"
@@ -241,17 +242,22 @@ func remedyOf(h *harm.Harm) string {
 		return "No fix is known, because a bug in sim ended the trials."
 	case len(r.Changes) == 0:
 		return "No change that was tried helps: " + listed(r.InVain, "; ") + "."
-	case len(r.Destroys) > 0:
-		lost := r.Destroys[0]
-		if more := len(r.Destroys) - 1; more > 0 {
-			lost += " (and " + words.Count(more, "more volume") + ")"
-		}
-		return "The only fix that sim found loses data: " + listed(r.Changes, ", and ") + ". Back up first, because " +
-			lost + "."
-	case len(r.Leaves) == 0:
-		return "Tried: " + listed(r.Changes, ", and ") + ". Then it is not hurt."
 	}
-	return "Tried: " + listed(r.Changes, ", and ") + ". Then it " + r.Leaves[0].Result() + ", because " + r.Leaves[0].Cause.String() + "."
+	text, leaves := "Tried: "+listed(r.Changes, ", and ")+".", r.Leaves
+	if len(r.Destroys) > 0 {
+		text += " This loses data: " + r.Destroys[0]
+		if more := len(r.Destroys) - 1; more > 0 {
+			text += " (and " + words.Count(more, "more volume") + ")"
+		}
+		text += ". Back up first; sim found no harmless fix."
+		leaves = record.Only(leaves, func(h harm.Harm) bool { return h.Effect != harm.LosesData })
+	} else if len(leaves) == 0 {
+		text += " Then it is not hurt."
+	}
+	if len(leaves) > 0 {
+		text += " Then it " + leaves[0].Result() + ", because " + leaves[0].Cause.String() + "."
+	}
+	return text
 }
 
 // doubted says why more replicas were not tried.

@@ -2,6 +2,7 @@ package harm
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"time"
 
@@ -75,21 +76,11 @@ func Mend(failure string, harms []Harm, play func([]Change) ([]Harm, error)) (bu
 // search tries one more change for every workload in each run.
 func search(all []*mending, play func([]Change) ([]Harm, error)) error {
 	for range mostRounds {
-		var changes, next []Change
-		for _, m := range all {
-			if changes = append(changes, m.kept...); m.choose() {
-				next = append(next, *m.trying)
-			}
-		}
-		if next == nil {
+		if len(record.Only(all, (*mending).choose)) == 0 {
 			break
 		}
-		after, err := play(append(changes, next...))
-		if err != nil {
+		if err := tryTogether(all, play); err != nil {
 			return err
-		}
-		for _, m := range all {
-			m.judge(to(m.harm.Cause.Of, after))
 		}
 	}
 	for _, m := range all {
@@ -97,6 +88,35 @@ func search(all []*mending, play func([]Change) ([]Harm, error)) error {
 			m.harm.Remedy = &Remedy{InVain: slices.Concat(m.kept, m.inVain)}
 		} else {
 			m.harm.Remedy.InVain = m.inVain
+		}
+	}
+	return nil
+}
+
+// ErrEndless is the error of play if a change has not ended, as when kubectl delete waits for a finalizer.
+var ErrEndless = errors.New("a change has not ended")
+
+// tryTogether judges the chosen changes in one run. If one of them does not end, each gets a run of its own.
+func tryTogether(all []*mending, play func([]Change) ([]Harm, error)) error {
+	var changes []Change
+	for _, m := range all {
+		changes = append(changes, m.kept...)
+	}
+	trying := record.Only(all, func(m *mending) bool { return m.trying != nil })
+	for _, m := range trying {
+		changes = append(changes, *m.trying)
+	}
+	after, err := play(changes)
+	if err != nil && !errors.Is(err, ErrEndless) {
+		return err
+	}
+	for _, m := range trying {
+		if err == nil {
+			m.judge(to(m.harm.Cause.Of, after))
+		} else if len(trying) == 1 {
+			m.inVain = append(m.inVain, *m.trying)
+		} else if err := tryTogether([]*mending{m}, play); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -142,9 +162,6 @@ func (m *mending) asBad(h Harm) bool {
 // judge keeps the change if its cause is gone. It becomes part of a remedy only once the workload is better off.
 // A change that costs data is not kept, so that the search goes on with the harmless ones.
 func (m *mending) judge(after []Harm) {
-	if m.trying == nil {
-		return
-	}
 	if has(after, m.against) {
 		m.inVain = append(m.inVain, *m.trying)
 		m.addMore(after)

@@ -29,3 +29,20 @@ func TestHarmlessFixIsPreferred(t *testing.T) {
 	assert.NoError(t, err)
 	assert.Equal(t, &Remedy{Changes: []Change{{Says: "grow"}}}, harms[0].Remedy)
 }
+
+func TestAnEndlessChangeDoesNotSpoilOthers(t *testing.T) {
+	var harms []Harm
+	for _, name := range []string{"hangs", "works"} {
+		cause := Cause{Of: Subject{Name: name}}
+		harms = append(harms, Harm{Cause: cause, Effect: Blocks, Changes: []Change{{Says: name}}})
+	}
+	_, err := Mend("drain", harms, func(changes []Change) ([]Harm, error) {
+		if changes[0].Says == "hangs" {
+			return nil, ErrEndless
+		}
+		return nil, nil
+	})
+	assert.NoError(t, err)
+	assert.Empty(t, harms[0].Remedy.Changes)
+	assert.Len(t, harms[1].Remedy.Changes, 1)
+}

@@ -194,7 +194,7 @@ rehearse:
   recovered, tookSeconds, unserved: >
     Whether the runbook reached its end and clients are served, how long after the disaster, and the clients that are not.
   down: >
-    The StatefulSets that no client uses, and that have no Ready pod at the end.
+    The StatefulSets that no client uses, and that had a Ready pod before the disaster but none at the end. They rule out `recovered`.
   failure: >
     The line at which the runbook failed, with its `error`, the last error of its `container`, and the lines that were `notReached`.
   alerts, unpaged: >
