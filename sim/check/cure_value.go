@@ -31,7 +31,7 @@ type Action struct {
 
 func cureOf(from *why.Cure) Cure {
 	c := Cure{Comment: from.Comment()}
-	for _, line := range from.Script() {
+	for _, line := range from.Shell() {
 		c.Commands = append(c.Commands, commandOf(line))
 	}
 	if !from.Typed() {

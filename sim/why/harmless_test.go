@@ -106,7 +106,7 @@ func requireSafeFixes(t *testing.T, rec sim.Recording) {
 	for _, f := range why.At(&rec, rec.Virtual) {
 		for _, c := range f.Cure {
 			require.NotRegexp(t, unaddressed, c.Line()+c.Runbook.Script())
-			for _, volume := range c.Script().Destroys(view) {
+			for _, volume := range c.Shell().Destroys(view) {
 				claim := trace.Name(volume.Spec.ClaimRef.Namespace, volume.Spec.ClaimRef.Name)
 				require.True(t, why.DiskGone(view, volume) || slices.Contains(f.Vacant, claim), "nothing saves %s: %s", claim, c)
 			}

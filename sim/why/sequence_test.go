@@ -40,17 +40,21 @@ func TestThreeProblemsHideEachOther(t *testing.T) {
 
 // The volume ties web-0 to a1, whose CPU another pod has taken.
 func TestThePodInTheWayIsMoved(t *testing.T) {
-	for volumes, moves := range map[string]bool{"[]": true, "[{name: files, emptyDir: {}}]": false} {
+	for _, c := range []struct {
+		image, volumes string
+		moves          bool
+	}{{"mill", "[]", true}, {"mill", "[{name: files, emptyDir: {}}]", false}, {"valkey/valkey", "[]", false}} {
 		f := proved(t, setting{class: "-", replicas: "1", length: "150s",
 			container: `resources: {requests: {cpu: 1500m}}`,
 			cluster:   `node: {cpu: "2"}, nodes: [{name: a1, zone: a}, {name: b1, zone: b, taints: ["closed=yes:NoSchedule"]}]`,
 			file: `{apiVersion: apps/v1, kind: Deployment, metadata: {name: mill}, spec: {selector: {matchLabels: {app: mill}},
- template: {metadata: {labels: {app: mill}}, spec: {volumes: ` + volumes + `,
- containers: [{name: mill, image: "mill:1", resources: {requests: {cpu: 1}}}]}}}}`,
+ template: {metadata: {labels: {app: mill}}, spec: {volumes: ` + c.volumes + `,
+ containers: [{name: mill, image: ` + c.image + `, resources: {requests: {cpu: 1}}}]}}}}`,
 			steps: `{at: 30s, kubectl: scale sts/web --replicas=0}, {at: 50s, kubectl: apply -f again.yaml},
  {at: 70s, kubectl: 'taint nodes b1 closed-'}, {at: 71s, kubectl: scale sts/web --replicas=1}`}, "Pod web-0")
 		all := strings.Join(everything(&f), "\n")
-		if moves {
+		if c.moves {
+			require.Contains(t, all, "Deployment mill has no other pod")
 			require.Regexp(t, `kubectl cordon a1 && kubectl delete pod mill-.* uncordon a1   # tried: web-0 is Ready`, all)
 		} else {
 			require.NotContains(t, all, "delete pod mill-")
@@ -84,4 +88,10 @@ func TestAllNodesArePoweredOnAndUnsealed(t *testing.T) {
 	found := record.Only(why.At(rec, rec.Virtual), func(f why.Finding) bool { return f.Symptom == why.NoLeader })
 	f := cure.ProveOne(t.Context(), rec, rec.Virtual, found)[0]
 	require.Regexp(t, `then: unseal web-0, web-1, web-2 .*tried`, f.Cure[0].Line())
+}
+
+func TestAnotherObstacleIsNotBackdated(t *testing.T) {
+	rec := setting{pod: "nodeSelector: {pool: none}", length: "180s", steps: `{at: 70s, kubectl: delete pod web-0},
+ {at: 60s, kubectl: 'patch sts web -p ''{"spec":{"template":{"spec":{"nodeSelector":{"pool":"typo"}}}}}'''}`}.run(t)
+	require.GreaterOrEqual(t, why.At(rec, rec.Virtual)[0].Since, time.Minute)
 }

@@ -34,6 +34,7 @@ func judge(r, alone *Result, byItself time.Duration) trial {
 	if without.Down != with.Down { // a trial ends with its goal, so an outage that goes on may be about to end
 		without.Down, with.Down = false, false
 	}
+	// Felt has only the outages. The rest is set for this finding alone, since other problems may stay in both runs.
 	without.NeedsPerson = byItself == never
 	if saves {
 		without.Loss.Extent = measure.SomeWrites

@@ -56,6 +56,7 @@ type search struct {
 	untried []why.Cure
 	runs    int // of sequences
 
+	cutShort   bool // a sequence was left without a result
 	bySequence bool // one helps. The reader may be unable to take its first step, so the last resorts stay listed
 }
 
@@ -178,6 +179,11 @@ func (s *search) report() (mild bool) {
 		s.tried = append(s.tried, waiting(&s.goals[s.index], s.byItself-now, alone))
 	}
 	mild = conclude(f, needed(s.tried), s.untried)
+	for i, c := range f.Cure {
+		if s.cutShort && !s.helped(fix.Unsafe) && s.destructive(c) {
+			f.Cure[i].Note = stuck.Clauses(c.Note, "sim stopped its search early, so a safer fix may exist")
+		}
+	}
 	if losing && (s.index == 0 || s.byItself > now) {
 		savesAll := func(t trial) bool { return t.Helps && t.risk <= fix.Disturbs && t.lost <= t.before }
 		at := 0

@@ -81,10 +81,12 @@ func (s *search) shortest(ctx context.Context, whole trial, last why.Cure) trial
 // runSequence tries a sequence. The course is nil if the bounds forbid that, or if a command is refused.
 func (s *search) runSequence(ctx context.Context, sequence why.Cure) (trial, *course) {
 	if s.runs == mostRuns || !s.affords(ctx) {
+		s.cutShort = true
 		return trial{}, nil
 	}
 	r, c := s.origin.tryFix(ctx, sequence.Fix, s.goals[s.index])
 	s.runs, s.left = s.runs+1, s.left-r.Events
+	s.cutShort = s.cutShort || !r.Known
 	if c == nil || r.Refused {
 		return trial{}, nil
 	}

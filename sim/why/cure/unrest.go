@@ -94,7 +94,8 @@ func (s *origin) addSetbacks(ctx context.Context, c *course, r *Result) {
 	s.bug = cmp.Or(s.bug, end.bug)
 }
 
-// followUp tries the first harmless command of a finding. It returns the command if that works, and the work done.
+// followUp tries the first harmless command of a finding. It returns the command if that works at no cost, and
+// the work done.
 func (s *origin) followUp(ctx context.Context, f *why.Finding) (command string, events int) {
 	i := slices.IndexFunc(f.Cure, func(c why.Cure) bool {
 		return c.Typed() && c.Triable() && feared(&c) == fix.Harmless
@@ -106,7 +107,9 @@ func (s *origin) followUp(ctx context.Context, f *why.Finding) (command string, 
 	if c == nil {
 		return "", 0
 	}
-	if c.succeeded() && len(c.rec.Lost) <= len(s.Rec.Lost) {
+	end := c.rec.Frames[len(c.rec.Frames)-1].Store
+	costs := slices.Concat(s.worse(end), s.shrunk(end), s.emptied(end, f.Vacant))
+	if c.succeeded() && len(costs) == 0 && len(c.rec.Lost) <= len(s.Rec.Lost) {
 		command = f.Cure[i].String()
 	}
 	return command, c.events()

@@ -42,7 +42,7 @@ func TestANodePluginThatIsDown(t *testing.T) {
 		"deleted": {unknown, `{at: 2m, kubectl: delete ds ebs-csi-node -n kube-system},` + deletes, "db-0: Terminating", notFound, "kubectl apply"},
 		"kept off": {sketch, `{at: 2m, kubectl: 'patch ds ebs-csi-node -n kube-system -p ''{"spec":{"template":{"spec":{"nodeSelector":{"a":"b"}}}}}'''},` +
 			deletes, "db-0: Terminating", notFound, "kubectl replace"},
-		"hung": {sketch, `{at: 2m, hang: "pods with app=ebs-csi-node"},` + deletes, "db-0: Terminating", "DeadlineExceeded", "find out why"},
+		"hung": {sketch, `{at: 2m, hang: "pods with app=ebs-csi-node"},` + deletes, "db-0: Terminating", "DeadlineExceeded", "delete pod ebs-csi-node.*nothing lost; restarts the node plugin\n.*find out why"},
 		"forced": {sketch, crashes + `, {at: 170s, kubectl: cordon NODE}, {at: 3m, kubectl: delete pod db-0 --force --grace-period=0}`,
 			"db-0: ContainerCreating", "reports the volume as in use", "fix what makes"},
 	} {

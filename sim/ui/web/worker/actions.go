@@ -173,5 +173,6 @@ func (t *thing) object() string {
 func dangerous(do scenarios.Action) bool {
 	disk, _ := do.(lang.Disk)
 	promote, _ := do.(lang.Promote)
-	return fix.RiskOf(do) >= fix.Unsafe || disk.Fault == "lyingFsync" || promote.Force
+	_, typed := do.(lang.Kubectl) // killing a process is a risky fix, but an ordinary fault
+	return typed && fix.RiskOf(do) >= fix.Unsafe || disk.Fault == "lyingFsync" || promote.Force
 }

@@ -7,12 +7,11 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/controller/scheduler"
 	"statefulsim/controller/store"
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -30,11 +29,14 @@ func moveCure(s *Snapshot, pod *corev1.Pod, nodes []*corev1.Node) []Cure {
 		if len(others) == 0 {
 			continue
 		}
+		note := "restarts " + words.And(stuck.NamesOf(others)) + " on another node, which frees " + node.Name
 		line := kubecmd.On(node).Cordon()
 		for _, other := range others {
 			line = line.Then(kubecmd.On(other).Delete(), untilReplaced(s, other))
+			if owner := workload(s, other); servesAlone(owner) {
+				note += "; " + stuck.ObjectOf(owner) + " has no other pod, and is down meanwhile"
+			}
 		}
-		note := "restarts " + words.And(stuck.NamesOf(others)) + " on another node, which frees " + node.Name
 		return []Cure{stuck.Typed(line.Then(kubecmd.On(node).Uncordon()), note)}
 	}
 	return nil
@@ -79,19 +81,31 @@ func toMove(s *Snapshot, pod *corev1.Pod, node *corev1.Node) (needed []*corev1.P
 	return needed
 }
 
-// movable reports whether a pod comes back after its deletion, leaves no files behind, and is not held by a PDB.
+// movable reports whether a pod comes back after its deletion, with all its data, and is not held by a PDB.
 func movable(s *Snapshot, pod *corev1.Pod) bool {
-	onNode := func(v corev1.Volume) bool { return v.EmptyDir != nil || v.HostPath != nil }
-	if !snapshot.Settled(pod) || untilReplaced(s, pod) == nil || slices.ContainsFunc(pod.Spec.Volumes, onNode) {
+	if !snapshot.Settled(pod) || untilReplaced(s, pod) == nil {
 		return false
 	}
-	for pdb := range store.In[*policyv1.PodDisruptionBudget](s.View, pod.Namespace) {
-		selector, err := metav1.LabelSelectorAsSelector(pdb.Spec.Selector)
-		if err == nil && pdb.Status.DisruptionsAllowed == 0 && selector.Matches(labels.Set(pod.Labels)) {
-			return false
-		}
+	usedUp := func(pdb *policyv1.PodDisruptionBudget) bool { return pdb.Status.DisruptionsAllowed == 0 }
+	return !slices.ContainsFunc(BudgetsOf(s, pod), usedUp) && !mayLoseData(pod) && CanMove(s, pod)
+}
+
+// mayLoseData reports whether a pod has a volume that does not follow it, or runs a known server without a PVC.
+func mayLoseData(pod *corev1.Pod) bool {
+	stays := func(v corev1.Volume) bool { return v.EmptyDir != nil || v.HostPath != nil || v.Ephemeral != nil }
+	if slices.ContainsFunc(pod.Spec.Volumes, stays) {
+		return true
 	}
-	return CanMove(s, pod)
+	w := &profile.Workload{Name: pod.Name, Namespace: pod.Namespace, Template: &corev1.PodTemplateSpec{Spec: pod.Spec}}
+	isServer := func(c corev1.Container) bool { return profile.Builtin().Recognise(w, c.Name) != nil }
+	return len(snapshot.ClaimsOf(pod)) == 0 && slices.ContainsFunc(pod.Spec.Containers, isServer)
+}
+
+// servesAlone reports whether a workload has only one Ready pod.
+func servesAlone(owner store.Object) bool {
+	set, isSet := owner.(*appsv1.StatefulSet)
+	deployment, isDeployment := owner.(*appsv1.Deployment)
+	return isSet && set.Status.ReadyReplicas == 1 || isDeployment && deployment.Status.ReadyReplicas == 1
 }
 
 // untilReplaced returns the command that waits for the successor of a deleted pod, or nil if it gets none elsewhere.

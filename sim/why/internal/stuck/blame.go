@@ -102,9 +102,13 @@ func inherit(s *Snapshot, f *Finding) {
 	}
 }
 
-// heldBackLike reports whether two findings have the same rule, or the same verdict of the scheduler.
+// heldBackLike reports whether two findings have the same obstacle. For a pod without a node only the details tell:
+// the rule and the scheduler's message are the same for any label or amount.
 func (f *Finding) heldBackLike(other *Finding) bool {
-	return f.Rule == other.Rule || f.Unscheduled.Message != "" && f.Unscheduled.Message == other.Unscheduled.Message
+	if f.Unscheduled.Message != "" {
+		return slices.Equal(f.Details, other.Details)
+	}
+	return f.Rule == other.Rule
 }
 
 // unreadyBefore reports whether a pod, a PVC or a StatefulSet was not ready just before a step. That costs much less

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"statefulsim/controller/words"
-	"statefulsim/sim/internal/kubecmd"
 )
 
 // Comment is all that is said beside a cure. It stays a value so that whoever knows more about the program in the pods can correct a part.
@@ -109,11 +108,8 @@ func (c *Cure) follow(other *Cure) {
 	*c = c.WithRemarks(other.Remarks...)
 }
 
-// Script is the commands that the cure consists of, or that its manual action names.
-func (c *Cure) Script() kubecmd.Line { return c.Shell() }
-
-// Commands are these for a shell.
-func (c *Cure) Commands() []string { return c.Script().Strings() }
+// Commands are those that the cure consists of, or that its words name, for a shell.
+func (c *Cure) Commands() []string { return c.Shell().Strings() }
 
 // Has reports whether there is a remark on a topic.
 func (c *Comment) Has(topic Topic) bool {
