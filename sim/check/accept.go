@@ -52,15 +52,7 @@ func (b *Suite) accept(c *Card) {
 		if r.Accepted = cmp.Or(b.accepted[r.Drill], r.Accepted); r.Accepted == "" {
 			r.Accepted = b.annotated(r.Set, r.Drill)
 		}
-		if r.Accepted == "" && onlyPod[r.Drill] != "" && b.alone(r) {
-			r.Accepted = "by design: " + onlyPod[r.Drill]
-		}
-		if node := b.tied(r); r.Accepted == "" && node != "" {
-			r.Accepted = "by design: the manifests let the pod run on " + node + " alone"
-		}
-		if r.Accepted == "" && b.forgets(r) {
-			r.Accepted = "by design: only cached data is lost"
-		}
+		r.Accepted = cmp.Or(r.Accepted, b.byDesign(r))
 	}
 	for i := range c.Advice {
 		a := &c.Advice[i]
@@ -68,6 +60,19 @@ func (b *Suite) accept(c *Card) {
 			a.Accepted = a.annotated
 		}
 	}
+}
+
+// byDesign says why a result is what the manifests ask for; "" if it is not.
+func (b *Suite) byDesign(r *Result) string {
+	switch node := b.tied(r); {
+	case onlyPod[r.Drill] != "" && b.alone(r):
+		return "by design: " + onlyPod[r.Drill]
+	case node != "":
+		return "by design: the manifests let the pod run on " + node + " alone"
+	case b.forgets(r):
+		return "by design: only cached data is lost"
+	}
+	return ""
 }
 
 // annotated is why the set accepts a drill. One that hits no set by itself has to be accepted by all.
@@ -91,7 +96,7 @@ var onlyPod = map[string]string{
 }
 
 // tied is the node without which nothing can run that is down; "" if there is another reason. Whoever pins a
-// single pod has chosen that. Replicas exist to outlast a node, so their outage is never by design.
+// single pod has chosen that. Replicas exist to outlast a node, so their owner has to say so.
 func (b *Suite) tied(r *Result) (node string) {
 	if r.Verdict != No {
 		return ""
@@ -108,7 +113,8 @@ func (b *Suite) tied(r *Result) (node string) {
 
 func (b *Suite) pinnedByDesign(s *rules.Set) bool {
 	pods := b.base.PinnedTogether(s)
-	return pods == 1 || pods > 1 && b.base.OneNode
+	isChosen := b.base.OneNode || b.accepted[rules.SameNode] != "" || s.Annotations[AcceptedBy+rules.SameNode] != ""
+	return pods == 1 || pods > 1 && isChosen
 }
 
 // alone reports whether a drill took the only pod of a set, and all that is down waits for that.

@@ -99,5 +99,5 @@ func (b *Suite) like(ctx context.Context, r *run, result Result) (Result, error)
 	if len(runs) == 0 {
 		return result, nil
 	}
-	return b.outcome(ctx, r.counterpart(runs))
+	return b.outcome(ctx, runs[max(slices.IndexFunc(runs, r.hitsSameAs), 0)])
 }

@@ -368,7 +368,7 @@ func (c *Card) pitfalls(told []*Advice) (all []Finding) {
 // luck names the first drill that was passed only by where the scheduler happened to put the pods, or by a race.
 func (c *Card) luck() []Finding {
 	for _, r := range c.rows() {
-		at := slices.IndexFunc(r.runs, func(run *Result) bool { return len(run.Chances) > 0 && run.Odds == nil })
+		at := slices.IndexFunc(r.runs, (*Result).showsLuck)
 		if at >= 0 && r.worst.Survived() && (c.survived || r.worst.harm() == measure.NoHarm) {
 			return []Finding{{Kind: ShouldDo, Says: sentence(r.runs[at].Chances[0].String()), Drills: []string{r.drill.ID}, urgent: c.survived}}
 		}

@@ -19,6 +19,8 @@ type Odds struct {
 	Tried     int    `json:"tried"`
 	Order     string `json:"order,omitempty"` // that was forced in the reported run
 	Seed      uint64 `json:"seed"`            // of the reported run
+
+	FailedOtherwise int `json:"failedOtherwise,omitempty"`
 }
 
 // The values of Odds.DecidedBy.
@@ -28,11 +30,15 @@ const (
 )
 
 func (o *Odds) clause() Clause {
+	what, tried := raceDecides, "runs"
 	if o.DecidedBy == byPlacement {
-		return Clause{placementDecides, fmt.Sprintf("it happened with %d of %d placements", o.Occurred, o.Tried)}
+		what, tried = placementDecides, "placements"
 	}
-	often := fmt.Sprintf("it happened in %d of %d runs", o.Occurred, o.Tried)
-	return Clause{raceDecides, joined(", such as when ", often, o.Order)}
+	often := joined(", such as when ", fmt.Sprintf("it happened in %d of %d %s", o.Occurred, o.Tried, tried), o.Order)
+	if o.FailedOtherwise > 0 {
+		often += fmt.Sprintf("; %d more failed in another way", o.FailedOtherwise)
+	}
+	return Clause{what, often}
 }
 
 // The beginnings of notes about luck, which sim explain knows as terms.
@@ -74,8 +80,8 @@ func (b *Suite) outcomeWithOdds(ctx context.Context, r run) (Result, error) {
 	return result, nil
 }
 
-// worstCase is the search for the worst way in which one run can end. Of the repetitions that fail it keeps the first,
-// so a search that stops there reports the same run as one that goes on to count.
+// worstCase is the search for the worst way in which one run can end. Nothing is worse than a loss of data that fails
+// the check, so a search that stops there reports the same run as one that goes on to count.
 type worstCase struct {
 	world  *Suite
 	counts bool
@@ -87,49 +93,60 @@ type worstCase struct {
 
 // ending is what repetitions have to agree on. Their figures always differ.
 type ending struct {
-	verdict string
-	fails   bool
+	verdict      string
+	fails, loses bool
 }
 
-func endingOf(r *Result) ending { return ending{r.Verdict, r.fails()} }
+func (w *worstCase) endingOf(r *Result) ending {
+	return ending{verdict: r.Verdict, fails: w.judged(r).fails(), loses: r.loses()}
+}
+
+// judged returns a result as the report will count it, so that what is accepted by design hides no failure.
+func (w *worstCase) judged(r *Result) *Result {
+	judged := *r
+	judged.Accepted = cmp.Or(r.Accepted, w.world.byDesign(r))
+	return &judged
+}
 
 // How many other seeds a search draws.
 const (
-	seedsToCount = 2 // if the run has failed already
-	seedsToFind  = 6
+	fewSeeds  = 2 // if the report names the harm in any case
+	manySeeds = 6
 )
 
 func (w *worstCase) find(ctx context.Context, r run) error {
 	r.in, w.decidedBy = w.world, byRace
-	if err := w.try(ctx, r); err != nil || w.done() {
+	first, err := w.try(ctx, r)
+	if err != nil || w.done() {
 		return err
 	}
-	first := w.worst
 	if w.world.placementIsOpen(&r) {
-		w.decidedBy = byPlacement
-		return w.tryPlacements(ctx, &r)
+		return w.tryPlacements(ctx, first)
 	}
-	for _, ordered := range w.world.orders(&first) {
-		if err := w.try(ctx, ordered); err != nil || w.done() {
+	for _, ordered := range w.world.orders(first) {
+		if _, err := w.try(ctx, ordered); err != nil || w.done() {
 			return err
 		}
 	}
-	if w.odds() != nil || w.world.isCloseCall(&first) {
-		return w.trySeeds(ctx, &r)
+	switch {
+	case w.odds() != nil || w.world.isCloseCall(first):
+		return w.trySeeds(ctx, &r, manySeeds)
+	case first.result.Exposed != "":
+		return w.trySeeds(ctx, &r, fewSeeds)
 	}
 	return nil
 }
 
 // trySeeds is for the races that no order of steps can force, such as those within a protocol.
-func (w *worstCase) trySeeds(ctx context.Context, r *run) error {
-	for n := 1; n <= seedsToFind; n++ {
+func (w *worstCase) trySeeds(ctx context.Context, r *run, most int) error {
+	for n := 1; n <= most && !w.done(); n++ {
 		isFound := w.worst.result.Verdict == Lost || w.worst.result.Verdict == No
-		if isFound && len(w.endings) > seedsToCount || w.done() {
+		if isFound && len(w.endings) > fewSeeds {
 			break
 		}
 		runs, err := w.world.withOtherSeed(ctx, r.drill, n)
-		if len(runs) > 0 {
-			err = w.try(ctx, r.counterpart(runs))
+		if at := slices.IndexFunc(runs, r.hitsSameAs); at >= 0 {
+			_, err = w.try(ctx, runs[at])
 		}
 		if err != nil {
 			return err
@@ -138,11 +155,12 @@ func (w *worstCase) trySeeds(ctx context.Context, r *run) error {
 	return nil
 }
 
-// tryPlacements lets the scheduler draw again, and repeats the run once for each new way of crowding the members.
-func (w *worstCase) tryPlacements(ctx context.Context, r *run) error {
-	endingWith := map[crowding]ending{r.crowding(): w.endings[0]}
-	for n := 1; n <= seedsToFind && !w.done(); n++ {
-		runs, err := w.world.withOtherSeed(ctx, r.drill, n)
+// tryPlacements lets the scheduler draw again, and repeats the run for each new way of crowding the members. One run
+// stands for all such placements, unless it was lucky to lose nothing.
+func (w *worstCase) tryPlacements(ctx context.Context, first *played) error {
+	results := map[crowding][]Result{first.crowding(): {first.result}}
+	for n := 1; n <= manySeeds && !w.done(); n++ {
+		runs, err := w.world.withOtherSeed(ctx, first.drill, n)
 		if err != nil {
 			return err
 		}
@@ -150,44 +168,58 @@ func (w *worstCase) tryPlacements(ctx context.Context, r *run) error {
 			continue
 		}
 		crowded := mostCrowded(runs)
-		if end, known := endingWith[crowded.crowding()]; known {
-			w.endings = append(w.endings, end)
+		alike := results[crowded.crowding()]
+		if len(alike) > fewSeeds || len(alike) > 0 && alike[0].Exposed == "" {
+			w.endings = append(w.endings, w.endingOf(&alike[0]))
 			continue
 		}
-		if err := w.try(ctx, crowded); err != nil {
+		again, err := w.try(ctx, crowded)
+		if err != nil {
 			return err
 		}
-		endingWith[crowded.crowding()] = w.endings[len(w.endings)-1]
+		results[crowded.crowding()] = append(alike, again.result)
+	}
+	if len(results) > 1 {
+		w.decidedBy = byPlacement
 	}
 	return nil
 }
 
 // try makes one repetition, and keeps it if it is the worst so far.
-func (w *worstCase) try(ctx context.Context, r run) error {
+func (w *worstCase) try(ctx context.Context, r run) (*played, error) {
+	if hitsPlace := r.pods != nil || r.pair != nil; hitsPlace && r.in != w.world { // other pods run there
+		r.target += fmt.Sprintf(" with seed %d", r.in.seed)
+	}
 	rec, result, err := r.in.playOnce(ctx, r)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	differs := endingOf(&result) != endingOf(&w.worst.result)
-	isWorse := w.fails(&result) || differs && worse(&result, &w.worst.result)
-	if w.endings == nil || isWorse && !w.fails(&w.worst.result) {
-		w.worst = played{r, rec, result}
+	p, end := played{r, rec, result}, w.endingOf(&result)
+	isWorse := end != w.endingOf(&w.worst.result) && worse(w.judged(&result), w.judged(&w.worst.result))
+	if w.endings == nil || isWorse && !w.hasFoundLoss() {
+		w.worst = p
 	}
-	w.endings = append(w.endings, endingOf(&result))
-	return nil
+	w.endings = append(w.endings, end)
+	return &p, nil
 }
 
-// fails does not count what a cache loses, since another repetition may end in a way that is not accepted.
-func (w *worstCase) fails(r *Result) bool { return r.fails() && !w.world.forgets(r) }
+func (w *worstCase) hasFoundLoss() bool {
+	end := w.endingOf(&w.worst.result)
+	return end.fails && end.loses
+}
 
-func (w *worstCase) done() bool { return !w.counts && w.fails(&w.worst.result) }
+func (w *worstCase) done() bool { return !w.counts && w.hasFoundLoss() }
 
 // odds returns nil if all repetitions have ended alike.
 func (w *worstCase) odds() *Odds {
 	o := &Odds{DecidedBy: w.decidedBy, Tried: len(w.endings), Order: w.worst.order, Seed: w.worst.in.seed}
+	worst := w.endingOf(&w.worst.result)
 	for _, end := range w.endings {
-		if end == endingOf(&w.worst.result) {
+		switch {
+		case end.verdict == worst.verdict && end.fails == worst.fails:
 			o.Occurred++
+		case end.fails:
+			o.FailedOtherwise++
 		}
 	}
 	if o.Occurred == o.Tried {
@@ -214,15 +246,15 @@ func (b *Suite) withOtherSeed(ctx context.Context, d *Drill, n int) ([]run, erro
 	return nil, nil
 }
 
-// counterpart returns the run of another world that hits the same pods, or else its first.
-func (r *run) counterpart(runs []run) run {
-	hitsSame := func(other run) bool {
-		if r.pods != nil {
-			return slices.Contains(other.pods, r.pods[0])
-		}
-		return other.what == r.what && other.set == r.set
+// hitsSameAs reports whether the run of another world hits the same pods, wherever they run there.
+func (r *run) hitsSameAs(other run) bool {
+	switch {
+	case r.pods != nil:
+		return slices.Contains(other.pods, r.pods[0])
+	case r.pair != nil:
+		return other.pair != nil
 	}
-	return runs[max(slices.IndexFunc(runs, hitsSame), 0)]
+	return other.what == r.what && other.set == r.set
 }
 
 // note adds what luck has decided about a result.
@@ -232,6 +264,11 @@ func (r *Result) note(notes ...Clause) {
 			r.Chances, r.Luck = append(r.Chances, n), append(r.Luck, n.String())
 		}
 	}
+}
+
+// showsLuck reports whether the run itself has a note about luck. The note with the odds comes after those.
+func (r *Result) showsLuck() bool {
+	return len(r.Chances) > 0 && (r.Odds == nil || r.Chances[0] != r.Odds.clause())
 }
 
 // luck returns what is chance about the runs of a drill.

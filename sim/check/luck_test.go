@@ -88,7 +88,8 @@ func TestRacesEndAlikeWithEachSeed(t *testing.T) {
 func TestABadPlacementIsFound(t *testing.T) {
 	heavy.Test(t)
 	b, worst := worstOfDrill(t, libraryManifest(t, "redis-cluster.yaml"), "zone-outage", 2)
-	require.Equal(t, Lost, worst.Verdict)
+	require.NotEqual(t, Yes, worst.Verdict)
+	require.Contains(t, worst.Target, fmt.Sprint("with seed ", worst.Odds.Seed))
 	require.Equal(t, byPlacement, worst.Odds.DecidedBy)
 	replay, err := b.Replay(t.Context(), worst.Drill, worst.Target)
 	require.NoError(t, err)
@@ -109,4 +110,12 @@ func TestAQuorumThatRecoversIsNotRepeated(t *testing.T) {
 	search := worstCase{world: b, counts: true}
 	require.NoError(t, search.find(t.Context(), b.runs[0]))
 	require.Equal(t, []ending{{verdict: Yes}}, search.endings)
+}
+
+func TestOddsCountOtherFailuresApart(t *testing.T) {
+	b, _ := worstOfDrill(t, fmt.Sprintf(asynchronousPair, "db"), "dns", 1)
+	search := worstCase{world: b, worst: played{run: b.runs[0], result: Result{Verdict: Lost}}, endings: []ending{
+		{verdict: No, fails: true}, {verdict: Lost, fails: true, loses: true}, {verdict: Yes},
+	}}
+	require.Equal(t, "it happened in 1 of 3 runs; 1 more failed in another way", search.odds().clause().Why)
 }

@@ -51,7 +51,7 @@ func (r *run) domain() domain {
 type crowding struct {
 	stranded int // sharded databases that have too few replicas of some shard without it
 	outvoted int // sharded databases that have no majority without it
-	members  int
+	members  int // of one database
 }
 
 func mostCrowded(runs []run) run {
@@ -64,12 +64,16 @@ func mostCrowded(runs []run) run {
 // crowding describes the place that a run hits.
 func (r *run) crowding() (c crowding) {
 	if len(r.in.layouts) == 0 {
-		return crowding{members: len(r.pods)}
+		for _, t := range eachSet(r.in) {
+			database := r.in.base.Ensemble(t.set)
+			isStranger := func(pod string) bool { return !slices.Contains(database, r.in.base.setOf("Pod "+pod)) }
+			c.members = max(c.members, len(slices.DeleteFunc(slices.Clone(r.pods), isStranger)))
+		}
 	}
 	for i := range r.in.layouts {
 		l := &r.in.layouts[i]
 		here := l.in(r.domain(), r.what)
-		c.members += len(here)
+		c.members = max(c.members, len(here))
 		if l.outvoted(here) {
 			c.outvoted++
 		}

@@ -75,9 +75,6 @@ func (r *Result) restsOnRun() bool {
 
 // isCloseCall reports whether a run shows signs of a race that orders cannot force.
 func (b *Suite) isCloseCall(first *played) bool {
-	if first.result.Exposed != "" {
-		return true
-	}
 	return first.result.restsOnRun() && slices.ContainsFunc(b.hitsOf(&first.run, first.rec), func(h hit) bool {
 		allRestart := h.trouble != software.Untouched && len(h.ended(first.drill)) == h.Replicas
 		if !allRestart || !b.isReplicated(h.Set) {
@@ -186,7 +183,10 @@ func (b *Suite) overtaking(first *played) run {
 		}
 	}
 	if len(spare) > 0 {
-		r.steps = append([]step{b.step(-time.Second, kubectl("cordon %s", strings.Join(spare, " ")))}, r.steps...)
+		// The cordon stands for the scheduler's draw. It ends, so that a pod which does not fit can still move.
+		names := strings.Join(spare, " ")
+		cordon, uncordon := b.step(-time.Second, kubectl("cordon %s", names)), b.step(blip, kubectl("uncordon %s", names))
+		r.steps, r.length = slices.Concat([]step{cordon}, r.steps, []step{uncordon}), max(r.length, blip)
 	}
 	return r
 }

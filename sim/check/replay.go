@@ -31,7 +31,6 @@ func (b *Suite) Replay(ctx context.Context, drill, target string) (Replay, error
 	if drill == starting.ID {
 		return b.replayStart(ctx)
 	}
-	var found *played
 	for i := range b.runs {
 		r := &b.runs[i]
 		// With another seed, the worst case of any run can hit another node or zone.
@@ -43,14 +42,11 @@ func (b *Suite) Replay(ctx context.Context, drill, target string) (Replay, error
 		if err := search.find(ctx, *r); err != nil {
 			return Replay{}, err
 		}
-		if p := &search.worst; words.Printable(p.target) == target && (found == nil || worse(&p.result, &found.result)) {
-			found = p
+		if p := &search.worst; words.Printable(p.target) == target {
+			return p.replay(p.rec)
 		}
 	}
-	if found == nil {
-		return Replay{}, fmt.Errorf("the drill %s has no run that hits %s", words.Quoted(drill), words.Quoted(target))
-	}
-	return found.replay(found.rec)
+	return Replay{}, fmt.Errorf("the drill %s has no run that hits %s", words.Quoted(drill), words.Quoted(target))
 }
 
 func (b *Suite) replayStart(ctx context.Context) (Replay, error) {
@@ -58,7 +54,7 @@ func (b *Suite) replayStart(ctx context.Context) (Replay, error) {
 		return Replay{}, fmt.Errorf("there is nothing to watch: %s", why)
 	}
 	r := &run{in: b, drill: &starting, patience: b.base.patience()}
-	rec, err := b.play(ctx, r)
+	rec, _, err := b.playAndMeasure(ctx, *r)
 	if err != nil {
 		return Replay{}, err
 	}

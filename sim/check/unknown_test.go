@@ -62,6 +62,18 @@ func TestReplicasOfOneNode(t *testing.T) {
 	require.True(t, c.Results[1].fails(), "%+v", c.Results[1])
 	require.Contains(t, said, "nodeSelector pins 3 pods to the node big")
 	require.NotContains(t, tipsOf(t, tied), "no-spread")
+
+	o := Options{Drills: []string{"out-of-service"}, Accept: []string{"one-node=only for tests"}}
+	require.NotEmpty(t, card(t, fstest.MapFS{"m.yaml": {Data: []byte(tied)}}, "m.yaml", o).Results[1].Accepted)
+}
+
+func TestAMinorityMayShareANode(t *testing.T) {
+	pinned := func(name, replicas string) string {
+		set := searchNodes(name, replicas, "master,data", "")
+		return strings.Replace(set, "      containers:", "      nodeName: "+name+"\n      containers:", 1)
+	}
+	require.NotContains(t, tipsOf(t, pinned("master", "2")+pinned("b", "2")+pinned("c", "1")), "one-node")
+	require.Contains(t, tipsOf(t, pinned("master", "2")+pinned("c", "1")), "one-node")
 }
 
 // Nobody is sent to a pod to which no Service leads, and of a single pod its readinessProbe matters least.

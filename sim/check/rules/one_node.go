@@ -2,10 +2,12 @@ package rules
 
 import (
 	"fmt"
-	"slices"
 
 	"statefulsim/controller/identity"
 )
+
+// SameNode is the id of the rule about replicas that are pinned to one node.
+const SameNode = "one-node"
 
 // PinnedTogether returns how many members of a StatefulSet's database may run only on the node that its own pods are
 // pinned to. It is 0 if they are not pinned.
@@ -23,8 +25,8 @@ func (m *Manifests) PinnedTogether(s *Set) (pods int) {
 // See https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/.
 func pinnedToOneNode(s *subject) []Spot {
 	pods := s.PinnedTogether(s.Set)
-	runsElsewhere := slices.ContainsFunc(s.Ensemble(s.Set), func(part *Set) bool { return part.TiedTo() != s.TiedTo() })
-	if s.OneNode || pods < 2 || runsElsewhere && s.Replicas < 2 {
+	leavesMajority := 2*pods < s.members()
+	if s.OneNode || pods < 2 || leavesMajority {
 		return nil
 	}
 	path := PodSpec + "." + s.TiedBy()

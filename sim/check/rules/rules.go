@@ -183,7 +183,7 @@ var All = []Rule{
 		Why: "The pod gets no traffic until then, however fast the server starts: every restart, rollout and drain is an outage of at least that long.", find: probeTooLate, Drill: "kill", Practice: true},
 	{ID: "liveness-needs-quorum", Severity: Should, When: "the livenessProbe of a raft set is known to need a majority, or that of NATS checks its streams. `could` if sim does not recognise the program and the probe is the same as the readinessProbe and checks more than an open port",
 		Why: "The kubelet restarts a member that has lost quorum, although only the other members can fix that.", find: sameProbe, Beside: []string{"blackout", "hang", "zone-cut"}, Practice: true},
-	{ID: "one-node", Severity: Must, When: "a nodeSelector, nodeName or nodeAffinity pins several replicas to one node",
+	{ID: SameNode, Severity: Must, When: "a nodeSelector, nodeName or nodeAffinity pins most replicas to one node",
 		Why: "The pods all go down with that node, so select a label that several nodes have. " +
 			"If their data is on that node's disk, move the data first.",
 		Heed: heedOneNode, find: pinnedToOneNode, Practice: true},

@@ -242,7 +242,7 @@ check:
       `documented` (with `source`) or `unknown` (with `noModel`, or `question` and `outcomes`).
     odds: >
       Only if repetitions of the run ended differently: `decidedBy` (`race` or `placement`), how often this verdict `occurred`, how many
-      were `tried`, and the `seed` and the forced `order` of the reported run.
+      were `tried`, how many `failedOtherwise`, and the `seed` and the forced `order` of the reported run.
     outageOmits, pending: >
       What the outage leaves out, and whether a timer may still end it.
     services: >
