@@ -3,10 +3,12 @@ package check
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"statefulsim/sim"
 	"statefulsim/sim/internal/measure"
+	"statefulsim/sim/trace"
 )
 
 // rebalancing is how much longer a sharded database gets to move its replicas, which no API object announces.
@@ -31,6 +33,9 @@ func (b *Suite) playOnce(ctx context.Context, r run) (rec *sim.Recording, result
 		wait := end.Pending
 		if extra == 0 && later.Parts != nil && len(later.Stuck) == 0 {
 			wait = max(wait, rebalancing)
+		}
+		if extra == 0 && justStarted(longer) {
+			wait = max(wait, measure.Quiet)
 		}
 		if wait == 0 || end.Failed {
 			return rec, result, nil
@@ -57,6 +62,17 @@ func (b *Suite) playAndMeasure(ctx context.Context, r run) (*sim.Recording, Resu
 		return b.playAndMeasure(ctx, r)
 	}
 	return rec, result, nil
+}
+
+// justStarted reports whether a pod's container has started for the first time shortly before the end. Without probes
+// no timer shows that its server still needs a moment.
+func justStarted(rec *sim.Recording) bool {
+	return slices.ContainsFunc(rec.Events, func(e sim.Event) bool {
+		isRecent := e.At > rec.Virtual-measure.Quiet && e.Kind == trace.KindContainer && e.Verb == trace.VerbStart
+		return isRecent && slices.ContainsFunc(rec.Pods, func(p sim.PodState) bool {
+			return p.Restarts == 0 && strings.HasPrefix(e.Name, trace.Name(p.Namespace, p.Name)+"/")
+		})
+	})
 }
 
 func endsAlike(a, b *Result) bool { return a.Verdict == b.Verdict && a.unserved() == b.unserved() }
