@@ -144,14 +144,17 @@ func (b *Suite) bootingFirst(first *played, early, says string, takeDown func(no
 	return r
 }
 
-// replacingFirst replaces the node of one member, at once those of the other members, and then the rest.
+// replacingFirst replaces the node of one member, and at once those of the other members. All other nodes come before,
+// so that no pod moves to an old node and loses its lead there.
 func (b *Suite) replacingFirst(first *played, s *rules.Set, member int) run {
-	var order []string
+	var hosts []string
 	for i := range s.Replicas {
-		order = withNew(order, b.places[s.Namespace+"/"+s.Pod((member+i)%s.Replicas)].node)
+		hosts = withNew(hosts, b.places[s.Namespace+"/"+s.Pod((member+i)%s.Replicas)].node)
 	}
-	for _, node := range first.allNodes() {
-		order = withNew(order, node)
+	others := slices.DeleteFunc(first.allNodes(), func(node string) bool { return slices.Contains(hosts, node) })
+	order := slices.Concat(others, hosts)
+	if b.base.PerNode(s) { // each move leaves the data behind, so it is worse to move twice
+		order = slices.Concat(hosts, others)
 	}
 	var parts []lang.Step
 	for _, node := range order {
@@ -160,7 +163,7 @@ func (b *Suite) replacingFirst(first *played, s *rules.Set, member int) run {
 		}
 	}
 	r := first.run
-	r.order, r.steps = "the node of "+s.Pod(member)+" is replaced first", []step{b.sequence(parts)}
+	r.order, r.steps = s.Pod(member)+" moves first", []step{b.sequence(parts)}
 	r.latencies = map[string]time.Duration{"newMachine": quickMachine}
 	if isForceDeleted(s) { // the drain does not wait for the kubelet
 		r.latencies["unmount"] = lateRelease
