@@ -66,6 +66,9 @@ type Scenario struct {
 
 	Partial bool // the manifests are all that somebody has shown of a real cluster, as for sim check. No file can say this
 
+	// Defects say why the real pods or Services cannot work, although the simulated ones do. No file can say this.
+	Defects []string
+
 	// With the key clusters. Cluster, Objects, Others, Runs and Autoscaled are then those of the cluster Here, and In returns those of another.
 	Clusters     []Site
 	Here         string

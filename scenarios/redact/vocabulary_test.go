@@ -21,7 +21,7 @@ var update = flag.Bool("update", false, "write vocabulary.txt")
 // readers are the packages that read the settings and scripts of containers.
 var readers = []string{
 	"scenarios/operated", "scenarios/objects/policy", "scenarios/software/settings", "scenarios/software/shell", "scenarios/software/waits",
-	"scenarios/software/handlers", "scenarios/software/shell/texttools",
+	"scenarios/software/handlers", "scenarios/software/login", "scenarios/software/shell/texttools",
 	"sim/alerts/scrape", "sim/check/rules", "sim/internal/cluster", "sim/internal/script", "sim/internal/database/sentinel",
 }
 

@@ -49,6 +49,7 @@ func TestProbeWithoutPassword(t *testing.T) {
 		{lockedRedis, `redis-cli ping | grep PONG`, true},
 		{lockedRedis, `redis-cli -e ping`, true},
 		{lockedRedis, `redis-cli ping`, false},
+		{lockedRedis, `if is-locked; then export REDISCLI_AUTH=$PASS; fi; redis-cli -e ping`, false},
 		{lockedRedis, `redis-cli ping | grep -E 'PONG|NOAUTH'`, false},
 		{lockedRedis, `REDISCLI_AUTH=$PASS redis-cli ping | grep PONG`, false},
 	} {
@@ -117,6 +118,7 @@ func TestMissingPeers(t *testing.T) {
 	} {
 		base := baseOf(t, memberOf("3", main))
 		assert.Equal(t, want.fails, base.Strangers(&base.Sets[0]) != "", main)
+		assert.Equal(t, want.fails, base.LacksPeers(&base.Sets[0]), main)
 		assert.Equal(t, want.asks, base.joinedUnseen(&base.Sets[0]) != "", main)
 	}
 }

@@ -24,8 +24,7 @@ const (
 // User is a name with a password. What is "" is not in the manifests, or not given.
 type User struct{ Name, Password string }
 
-// OfClient returns the protocol with which a program logs in, or "". Programs that only ask whether a server answers
-// have none.
+// OfClient returns the protocol of a program that always logs in when it connects, or "".
 func OfClient(program string) Protocol {
 	switch program {
 	case "pg_dump", "pg_dumpall", "pg_restore", "pg_basebackup", "psql", "createdb", "dropdb":
@@ -34,8 +33,6 @@ func OfClient(program string) Protocol {
 		return MySQL
 	case "mongodump", "mongorestore":
 		return Mongo
-	case "redis-cli", "valkey-cli", "keydb-cli":
-		return Redis
 	}
 	return ""
 }

@@ -59,6 +59,8 @@ func (p Protocol) LogsIn(c *settings.Command) bool {
 	switch program := c.Program(); {
 	case c.Builtin, has("--version"), has("--help"), p == "":
 		return false
+	case program == "redis-cli", program == "valkey-cli", program == "keydb-cli":
+		return p == Redis
 	case program == "mysqladmin", program == "mariadb-admin": // ping exits with 0 on "Access denied" (mysqladmin(1))
 		return p == MySQL && !has("ping")
 	}

@@ -138,6 +138,12 @@ func (m *Manifests) joins(s *Set) bool {
 	return (&subject{s, m}).unseeded() == nil && (kind.Registers || settingOf(m, s, fact.Keeper) != "" || len(settingOf(m, s, fact.Peers)) > 0)
 }
 
+// LacksPeers reports whether the settings of a set name no peers, and its members cannot find each other.
+func (m *Manifests) LacksPeers(s *Set) bool {
+	return s.Replicas > 1 && m.defines(s, fact.Peers) && m.Server(s).Addresses(fact.Peers) == nil &&
+		m.sure(s, "peers-unknown") != ""
+}
+
 // PeersUnseen says why sim cannot tell whether the pods of a set form one cluster; "" if it can. A profile has a
 // pitfall or a mode for the settings with which they certainly do not.
 func (m *Manifests) PeersUnseen(s *Set) string {
@@ -146,8 +152,9 @@ func (m *Manifests) PeersUnseen(s *Set) string {
 	if !needsPeers || m.joins(s) || m.Server(s).Addresses(fact.Peers) != nil || len(m.Ensemble(s)) > 1 {
 		return ""
 	}
-	// Bootstrapping the first member of such a cluster tells the others nothing.
-	if settingOf(m, s, fact.Formed) && !kind.FirstBegins || m.Exits(s) != "" || m.Strangers(s) != "" {
+	// Some commands form a cluster of only the first member, such as rs.initiate() without a list.
+	formedOfAll := settingOf(m, s, fact.Formed) && !kind.FirstBegins && !m.defines(s, fact.Admits)
+	if formedOfAll || m.Exits(s) != "" || m.Strangers(s) != "" {
 		return ""
 	}
 	if once := m.Once(s); once != "" && !kind.FirstBegins {

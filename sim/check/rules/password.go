@@ -56,6 +56,7 @@ func (s *subject) probeRefusal(probe *corev1.Probe) (found *login.Refusal) {
 		return nil
 	}
 	trial := config.Trial{Container: c.Name, Command: config.ProbeCommand(c, probe), Replies: map[string]config.Reply{}}
+	var admitted []string // the same line may have a password in the variables of another way
 	for _, way := range s.ways(probe) {
 		started := *way
 		started.Files = s.Server(s.Set).Config().Way.Files // a start script may have written an option file
@@ -63,11 +64,16 @@ func (s *subject) probeRefusal(probe *corev1.Probe) (found *login.Refusal) {
 			refusal := server.Refuses(&run, &started)
 			if refusal != nil && server.Refuses(&run, way) != nil && s.asksForPassword(server.Protocol, &run) {
 				found, trial.Replies[run.Line()] = refusal, refusal.Reply
+			} else {
+				admitted = append(admitted, run.Line())
 			}
 		}
 	}
+	for _, line := range admitted {
+		delete(trial.Replies, line)
+	}
 	mayPass := func(way *config.Way) bool { return way.Cut || way.Status == 0 && !way.Stalled }
-	if found == nil || slices.ContainsFunc(pod.Try(trial), mayPass) {
+	if len(trial.Replies) == 0 || slices.ContainsFunc(pod.Try(trial), mayPass) {
 		return nil
 	}
 	return found

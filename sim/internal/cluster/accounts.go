@@ -35,18 +35,17 @@ func (s *Sandbox) toldAccounts() (of script.Accounts) {
 		declares := func(v corev1.EnvVar) bool { return v.Name == name || v.Name == name+"_FILE" }
 		return value, value != "" || !known && slices.ContainsFunc(spec.Env, declares)
 	}
-	of.Software = release.Of(spec.Image).Name
+	of.Protocol = login.OfServer(config.Software)
 	if empty, _ := vars("ALLOW_EMPTY_PASSWORD"); empty == "yes" || empty == "true" { // Bitnami's image then needs no user
 		of.Nobody = len(spec.EnvFrom) == 0 && !initializes(spec) && !slices.ContainsFunc(spec.Env, func(v corev1.EnvVar) bool {
 			return strings.HasPrefix(v.Name, "MONGO") && strings.Contains(v.Name, "PASSWORD")
 		})
 	}
-	protocol := login.OfServer(config.Software)
-	if slices.ContainsFunc(config.Ways, protocol.MayTrust) {
+	if slices.ContainsFunc(config.Ways, of.Protocol.MayTrust) {
 		return of
 	}
-	for _, account := range protocol.Accounts(variable) {
-		of.Users = append(of.Users, script.User(account.User))
+	for _, account := range of.Protocol.Accounts(variable) {
+		of.Users = append(of.Users, account.User)
 	}
 	of.Alone = imageref.Parse(spec.Image).Name == "postgres" && !initializes(spec)
 	return of

@@ -8,12 +8,13 @@ import (
 
 	"statefulsim/controller/addon/kro"
 	"statefulsim/controller/store"
+	"statefulsim/scenarios/software/login"
 	"statefulsim/sim/internal/script"
 )
 
 // firstUsers are the users of a database at its first start, and the claims that have its data.
 type firstUsers struct {
-	users  []script.User
+	users  []login.User
 	claims []types.UID
 }
 

@@ -3,6 +3,7 @@ package script
 import (
 	"strings"
 
+	"statefulsim/scenarios/software/login"
 	"statefulsim/sim/trace"
 )
 
@@ -18,7 +19,7 @@ func (p *Program) installs() bool {
 // absent ends a command that its image does not have, and reports whether it did. Only Docker's official images are known: each has the tools of its own database,
 // and no client of an object store. MariaDB's has had no programs with the names of MySQL since 11.0 (MariaDB/mariadb-docker: Dockerfile; mariadb.com/kb/en/mariadb-dump).
 func (c *call) absent() bool {
-	software := logsInto[c.name]
+	software := string(login.OfClient(c.name))
 	if software == "" && !storeTools[c.name] || c.session.within != nil || c.p.container() == nil || !c.p.isPlain() {
 		return false
 	}

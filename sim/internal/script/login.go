@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -12,43 +11,34 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/software/login"
 	"statefulsim/sim/trace"
 )
 
 // Accounts are the users to whom the manifests of a server give a password. Without any, the server is taken to let in everybody.
 type Accounts struct {
-	Software string // as release.Release names it
-	Users    []User
+	Protocol login.Protocol
+	Users    []login.User
 	Nobody   bool // the image is told to create no user
 	Older    bool // the passwords are those of the first start, and the manifests have others by now
 	Alone    bool // the image creates no other administrator
 }
 
-// User is a name with a password. What is "" is not in the manifests, or not given.
-type User struct{ Name, Password string }
-
-// logsInto has the servers to which tools log in. Those that only ask whether a server answers are not among them.
-var logsInto = map[string]string{
-	"pg_dump": "postgres", "pg_dumpall": "postgres", "pg_restore": "postgres", "pg_basebackup": "postgres", "psql": "postgres", "createdb": "postgres", "dropdb": "postgres",
-	"mysql": "mysql", "mysqldump": "mysql", "mysqlbinlog": "mysql", "mariadb": "mysql", "mariadb-dump": "mysql", "mariadb-binlog": "mysql",
-	"mongodump": "mongo", "mongorestore": "mongo",
-}
-
 // refusedBy returns why the server at an address does not let the command in, or nil. It says what it has to assume.
 func (c *call) refusedBy(ip string) error {
-	software := logsInto[c.name]
+	software := login.OfClient(c.name)
 	if c.p.env.Accounts == nil || software == "" || ip == c.home() || c.session.within != nil {
 		return nil
 	}
 	server := c.p.env.Accounts(ip)
-	if len(server.Users) == 0 && software == "mongo" && server.Software == software {
+	if len(server.Users) == 0 && software == login.Mongo && server.Protocol == software {
 		return c.refusedWithoutUsers(server)
 	}
-	if len(server.Users) == 0 || strings.Replace(server.Software, "mariadb", "mysql", 1) != software {
+	if len(server.Users) == 0 || server.Protocol != software {
 		return nil
 	}
 	told, sure := c.login(software), c.knowsLogin()
-	at := slices.IndexFunc(server.Users, func(u User) bool { return u.Name == told.Name })
+	at := slices.IndexFunc(server.Users, func(u login.User) bool { return u.Name == told.Name })
 	right, decided := true, true
 	if at >= 0 && server.Users[at].Password != "" {
 		right, decided = c.p.env.Secrets.Compare(told.Password, server.Users[at].Password)
@@ -56,7 +46,7 @@ func (c *call) refusedBy(ip string) error {
 	switch {
 	case !sure && (told.Password == "" || c.open || c.vars["PGPASSWORD"].open || c.vars["MYSQL_PWD"].open):
 		c.p.assumes(c.name + " is assumed to have the right user and password: they come from a file, or from values that the run does not know")
-	case told.Password == "" && (at >= 0 || software != "mysql"): // MySQL has a password for each user, or none
+	case told.Password == "" && (at >= 0 || software != login.MySQL): // MySQL has a password for each user, or none
 		return denied(software, told, errors.New("it is given no password, and the server has one"+c.passwordHint(software)))
 	case !decided:
 		c.p.tellOnce(trace.VerbSkip, trace.ReasonUndecided,
@@ -65,7 +55,7 @@ func (c *call) refusedBy(ip string) error {
 		return denied(software, told, errors.New("the data still has the password of its first start"))
 	case !right:
 		return denied(software, told, errors.New("its password is not the one in the manifests of the server"))
-	case at >= 0 && software == "mongo" && c.asksOtherDatabase():
+	case at >= 0 && software == login.Mongo && c.asksOtherDatabase():
 		return denied(software, told, trace.ErrAuthDatabase)
 	case at < 0 && sure && server.Alone && server.Users[0].Name != "" && (told.Name == "postgres" || told.Name == "root"):
 		return denied(software, told, errors.New("the server has no such user; its image creates only "+server.Users[0].Name))
@@ -78,7 +68,7 @@ func (c *call) refusedBy(ip string) error {
 // refusedWithoutUsers is refusedBy for a MongoDB whose manifests show no user. A client that names one logs in even if the server does not ask for that, and the
 // server has to find the user (mongodb/mongo src/mongo/db/auth/sasl_scram_server_conversation.cpp:_firstStep).
 func (c *call) refusedWithoutUsers(server Accounts) error {
-	switch name := c.login("mongo").Name; {
+	switch name := c.login(login.Mongo).Name; {
 	case name == "" || strings.HasPrefix(name, "-"): // an unknown value is missing before the next option
 	case server.Nobody:
 		return fmt.Errorf("(AuthenticationFailed) Authentication failed: %w, and has no user %s", trace.ErrNoUser, name)
@@ -89,68 +79,30 @@ func (c *call) refusedWithoutUsers(server Accounts) error {
 }
 
 // denied words a refusal as the tools do (postgres: src/interfaces/libpq/fe-auth.c, src/backend/libpq/auth.c; mysql: ER_ACCESS_DENIED_ERROR; mongo: error_codes.yml).
-func denied(software string, told User, why error) error {
-	says := map[string][2]string{
-		"postgres": {"fe_sendauth: no password supplied", fmt.Sprintf("FATAL: password authentication failed for user %q", told.Name)},
-		"mysql":    {"Access denied for user '" + told.Name + "' (using password: NO)", "Access denied for user '" + told.Name + "' (using password: YES)"},
-		"mongo":    {"(Unauthorized) command requires authentication", "(AuthenticationFailed) Authentication failed"},
+func denied(software login.Protocol, told login.User, why error) error {
+	says := map[login.Protocol][2]string{
+		login.Postgres: {"fe_sendauth: no password supplied", fmt.Sprintf("FATAL: password authentication failed for user %q", told.Name)},
+		login.MySQL:    {"Access denied for user '" + told.Name + "' (using password: NO)", "Access denied for user '" + told.Name + "' (using password: YES)"},
+		login.Mongo:    {"(Unauthorized) command requires authentication", "(AuthenticationFailed) Authentication failed"},
 	}[software]
 	return trace.LoginFailed.Wrap(fmt.Errorf("%s: %w", says[boolean(told.Password != "")], why))
 }
 
-func (c *call) passwordHint(software string) string {
-	if software == "mysql" && c.has("-p", "--password") {
+func (c *call) passwordHint(software login.Protocol) string {
+	if software == login.MySQL && c.has("-p", "--password") {
 		return "; -p takes a password only if no blank is between them"
 	}
-	return map[string]string{"postgres": "; set PGPASSWORD", "mysql": "; set MYSQL_PWD", "mongo": "; add --username and --password"}[software]
+	return "; " + software.Hint()
 }
 
-var connectionKey = lazy.Regexp(`(?:^|[ ?&]|--dbname=)(user|password)='?([^ '&]+)`)
-
-// login returns what the command is told, by options, a URI or variables. Clients of PostgreSQL and MySQL otherwise take the name of the process's user.
-func (c *call) login(software string) (told User) {
-	switch software {
-	case "postgres":
-		told.Name, _ = c.option("-U", "--username")
-		told = User{cmp.Or(told.Name, c.value("PGUSER")), c.value("PGPASSWORD")}
-	case "mysql":
-		told.Name, _ = c.option("-u", "--user")
-		told.Password = c.value("MYSQL_PWD")
-		for _, a := range c.args {
-			for _, option := range []string{"-p", "--password="} {
-				if password, is := strings.CutPrefix(a, option); is && password != "" {
-					told.Password = password
-				}
-			}
-		}
-	default:
-		told.Name, _ = c.option("-u", "--username")
-		told.Password, _ = c.option("-p", "--password")
-	}
-	for _, a := range c.args {
-		told = told.with(a)
-	}
-	if user, known := c.p.user(); told.Name == "" && (software == "mysql" || software == "postgres" && known && user == 0) {
+// login returns what the command is told. Clients of PostgreSQL and MySQL otherwise take the name of the process's user.
+func (c *call) login(software login.Protocol) login.User {
+	told := software.Sent(c.args, c.value)
+	user, known := c.p.user()
+	if isRoot := software == login.MySQL || software == login.Postgres && known && user == 0; told.Name == "" && isRoot {
 		told.Name = "root"
 	}
 	return told
-}
-
-// with returns the user as a URI or a connection string changes it.
-func (u User) with(argument string) User {
-	if _, rest, is := strings.Cut(argument, "://"); is && strings.Contains(rest, "@") {
-		name, password, _ := strings.Cut(rest[:strings.LastIndexByte(rest, '@')], ":")
-		plain, _ := url.PathUnescape(password)
-		u = User{cmp.Or(name, u.Name), cmp.Or(plain, password, u.Password)}
-	}
-	for _, m := range connectionKey.FindAllStringSubmatch(argument, -1) {
-		if m[1] == "user" {
-			u.Name = m[2]
-		} else {
-			u.Password = m[2]
-		}
-	}
-	return u
 }
 
 // asksOtherDatabase reports whether a tool of MongoDB looks for its user elsewhere than in admin (mongodb.com/docs/database-tools/mongodump, --authenticationDatabase).

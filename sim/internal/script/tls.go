@@ -7,6 +7,7 @@ import (
 
 	"statefulsim/controller/lazy"
 	"statefulsim/controller/words"
+	"statefulsim/scenarios/software/login"
 	"statefulsim/sim/trace"
 )
 
@@ -57,7 +58,7 @@ func (c *call) tellTLS() {
 			}
 		}
 	}
-	for _, name := range slices.Concat(tlsVariables[c.name], tlsVariables[logsInto[c.name]]) {
+	for _, name := range slices.Concat(tlsVariables[c.name], tlsVariables[string(login.OfClient(c.name))]) {
 		if value := c.value(name); value != "" && !tlsOff.MatchString(value) {
 			all = append(all, name)
 		}

@@ -53,6 +53,7 @@ const (
 	UnreadChange
 	UncomparedDrills
 	UnfinishedDrill
+	Defect
 )
 
 const asPlainPods = "its pods form a cluster, but sim runs them as independent servers"
@@ -78,6 +79,7 @@ var reasons = [...]struct {
 	UnreadSource:     {NotUnderstood, Open, "it cannot be read or rendered in full"},
 	UnreadChange:     {NotUnderstood, Open, "no drill or rule reads it"},
 	UncomparedDrills: {NotUnderstood, Open, "the drills of the two versions cannot be compared"},
+	Defect:           {NotUnderstood, Open, "the simulated pods work in spite of it"},
 	UnfinishedDrill:  {NotUnderstood, Open, "only some of its runs have ended"},
 
 	PlainTolerated: {NotUnderstood, Caveat, asPlainPods},

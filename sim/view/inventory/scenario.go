@@ -45,6 +45,9 @@ func OfScenario(s *lang.Scenario) (l List) {
 			l = append(l, Entry{Reason: Refused, Name: "the manifest as written at " + w.Pos.String(), Because: w.What})
 		}
 	}
+	for _, defect := range s.Defects {
+		l = append(l, Entry{Reason: Defect, Name: "a defect of the manifests (" + defect + ")"})
+	}
 	for _, d := range databases {
 		l = append(l, unreadFields(d)...)
 	}

@@ -118,6 +118,9 @@ func (w *Workload) asSet() *appsv1.StatefulSet {
 // guess returns the process of a set, in the words of --runs. Unlike sim check it takes no stand-in that is only similar, such as one group
 // of raft for the shards of a database: that would invent outages.
 func (n *namespace) guess(s *rules.Set) string {
+	if n.LacksPeers(s) { // someone may have joined them by hand, which no model knows
+		return lang.Plain
+	}
 	program, kind := n.Recognised(s)
 	if program != nil {
 		if model := n.Model(s); model != "" {

@@ -124,3 +124,18 @@ func TestWhatShowsThePrimary(t *testing.T) {
 		assert.Equal(t, want, k.Get(workloads.Key{Kind: "StatefulSet", Namespace: "shop", Name: "db"}).Primary)
 	}
 }
+
+func TestNoModelInventsAnOperatorOrPeers(t *testing.T) {
+	const toPrimary = `{apiVersion: v1, kind: Service, metadata: {namespace: shop, name: writes}, ` +
+		`spec: {selector: {app: db, role: primary}, ports: [{port: 3306}]}}`
+	for _, c := range []struct{ container, labels, model string }{
+		{`image: "mysql:8.4"`, "app: db", `as ""`},
+		{`image: "mysql:8.4"`, "app: db, role: primary", `as "replicated"`},
+		{`image: "hashicorp/consul:1.20", args: [agent, -server]`, "app: db", `as ""`},
+		{`image: "hashicorp/consul:1.20", args: [agent, -server, -retry-join=db]`, "app: db", `as "consul"`},
+	} {
+		first := pod("StatefulSet/db", "db-0", c.labels, started(0, 1, 2, 0))
+		k := known(t, set("shop", "db", 3, c.container), toPrimary, first)
+		assert.Contains(t, described(t, k, workloads.Options{})[0], c.model, c)
+	}
+}
