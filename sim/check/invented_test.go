@@ -38,12 +38,16 @@ func TestProbeWithoutPassword(t *testing.T) {
 		{lockedMySQL, `mysqladmin -uroot status`, true},
 		{lockedMySQL, `mysql -Ne 'SELECT 1' | grep -q 1`, true},
 		{lockedMySQL, `mysqladmin ping`, false},
+		{lockedMySQL, `mysqladmin status 2>&1 | grep -E 'Uptime|Access denied'`, false},
+		{lockedMySQL, `mysql -sp"$MYSQL_ROOT_PASSWORD" -e 'SELECT 1'`, false},
+		{lockedMySQL + ", securityContext: {runAsUser: 999}", `mysql -e 'SELECT 1'`, false},
 		{lockedMySQL, `mysql -e 'SELECT 1' || mysqladmin ping`, false},
 		{lockedMySQL, `mysql -p"$MYSQL_ROOT_PASSWORD" -e 'SELECT 1'`, false},
 		{lockedMySQL, `MYSQL_PWD=$(cat /run/pw) mysql -e 'SELECT 1'`, false},
 		{lockedMySQL, `mysql --defaults-extra-file=/run/login -e 'SELECT 1'`, false},
 		{lockedMySQL, `mysql -u monitor -e 'SELECT 1'`, false},
-		{"image: 'mysql:8.4', env: [{name: MYSQL_ALLOW_EMPTY_PASSWORD, value: '1'}]", `mysql -e 'SELECT 1'`, false},
+		{"image: 'mysql:8.4', env: [{name: MYSQL_ALLOW_EMPTY_PASSWORD, value: '1'}, {name: MYSQL_USER, value: app}, " +
+			"{name: MYSQL_PASSWORD, value: hunter22}]", `mysql -e 'SELECT 1'`, false},
 		{lockedPostgres, `psql -U postgres -h db-0.db -c 'SELECT 1'`, true},
 		{lockedPostgres, `psql -U postgres -h 127.0.0.1 -c 'SELECT 1'`, false},
 		{lockedRedis, `redis-cli ping | grep PONG`, true},
@@ -69,6 +73,13 @@ func TestPasswordFromElsewhere(t *testing.T) {
 	const script = "mysql -e 'SELECT 1'"
 	inFile := withFile(probedBy(lockedMySQL, script), "/root/.my.cnf", "[client]\npassword = hunter22")
 	assert.Nil(t, found(t, inFile, rules.DoesNotStart))
+
+	const hook = `, lifecycle: {postStart: {exec: {command: [sh, -c, 'cat /run/login > /root/.my.cnf']}}}`
+	assert.Nil(t, found(t, probedBy(lockedMySQL+hook, script), rules.DoesNotStart))
+
+	trusting := withFile(probedBy(lockedPostgres, "psql -U postgres -h db-0.db"), "/docker-entrypoint-initdb.d/open.sh",
+		"echo host all all all trust >> $PGDATA/pg_hba.conf")
+	assert.Nil(t, found(t, trusting, rules.DoesNotStart))
 
 	unread := probedBy(lockedMySQL+", envFrom: [{secretRef: {name: away}}]", script)
 	assert.Equal(t, rules.Should, found(t, unread, rules.DoesNotStart).Severity, "the report asks")

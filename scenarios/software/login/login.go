@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"statefulsim/controller/lazy"
+	"statefulsim/scenarios/software/shell"
 )
 
 // Protocol is a family of servers that have the same clients.
@@ -58,7 +59,8 @@ func (p Protocol) Sent(args []string, variable func(name string) string) (user U
 	case MySQL:
 		user = User{option(args, "-u", "--user"), variable(p.Variable())}
 		for _, arg := range args { // with a blank behind -p, the client prompts for the password
-			user.Password = cmp.Or(option([]string{arg}, "-p", "--password"), user.Password)
+			flags, _ := shell.Getopt([]string{arg}, "DPSehpruw")
+			user.Password = cmp.Or(flags["p"], flags["--password"], user.Password)
 		}
 	case Mongo:
 		user = User{option(args, "-u", "--username"), option(args, "-p", "--password")}

@@ -23,7 +23,15 @@ type Refusal struct {
 	Command settings.Command
 	Account Account        // whose password it needs
 	Reply   settings.Reply // how the command ends
+	AsRoot  bool           // it names no user, so it is root only if its process is
 	Unless  string         // what may hold the password and cannot be read; "" if the refusal is certain
+}
+
+// denials are the words by which scripts recognise a refusal.
+var denials = map[Protocol]string{
+	MySQL:    "Access denied for user",
+	Postgres: "fe_sendauth: no password supplied",
+	Redis:    "NOAUTH Authentication required.",
 }
 
 // Refuses returns the refusal of a command in a way, or nil if the command may get in.
@@ -33,14 +41,19 @@ func (s Server) Refuses(c *settings.Command, way *settings.Way) *Refusal {
 		return nil
 	}
 	sent := p.Sent(args, c.Env.Value)
+	asRoot := p == MySQL && sent.Name == ""
+	if asRoot {
+		sent.Name = "root"
+	}
 	at := slices.IndexFunc(s.Accounts, func(a Account) bool { return sent.Name == "" || a.Name == sent.Name })
 	if sent.Password != "" || at < 0 {
 		return nil
 	}
-	refusal := &Refusal{Command: *c, Account: s.Accounts[at], Reply: settings.Reply{Status: 1}}
+	refusal := &Refusal{Command: *c, Account: s.Accounts[at], AsRoot: asRoot}
+	refusal.Reply = settings.Reply{Status: 1, Prints: denials[p]} // a script may look for the error
 	// redis-cli exits with 0 after an error, unless it has -e or transfers a snapshot (redis/redis: src/redis-cli.c).
 	if p == Redis && !slices.Contains(args, "-e") && !slices.Contains(args, "--rdb") {
-		refusal.Reply = settings.Reply{Prints: "NOAUTH Authentication required."}
+		refusal.Reply.Status = 0
 	}
 	for _, ref := range c.Env.Missing {
 		refusal.Unless = "the " + ref.String()
@@ -111,7 +124,8 @@ func (p Protocol) hasOtherLogin(c *settings.Command, way *settings.Way) bool {
 		return p == MySQL && (path.Base(name) == ".mylogin.cnf" || !settings.Known(file.Text) ||
 			clientLogin.MatchString(file.Text))
 	}
-	readsInput := c.Input != "" && (p == Redis || p == Mongo || slices.Contains(c.Words, "-p"))
+	prompts := p != MySQL || slices.Contains(c.Words, "-p") || slices.Contains(c.Words, "--password")
+	readsInput := c.Input != "" && prompts
 	return readsInput || slices.ContainsFunc(c.Words[1:], isOption) ||
 		slices.ContainsFunc([]string{"PGPASSFILE", "PGSERVICE", "PGSSLCERT", "MYSQL_HOME"}, isSet) ||
 		slices.ContainsFunc(way.Files.Below("/"), isFile)

@@ -64,10 +64,9 @@ func (p Protocol) MayTrust(server *settings.Config) bool {
 	has := func(names ...string) bool { return server.All(names...) != nil }
 	switch p {
 	case Postgres:
-		isRules := func(file string) bool { return path.Base(file) == "pg_hba.conf" }
 		return server.Env.Value("POSTGRES_HOST_AUTH_METHOD") == "trust" ||
 			strings.Contains(server.Env.Value("POSTGRES_INITDB_ARGS"), "trust") ||
-			has("hba_file") || slices.ContainsFunc(server.Way.Files.Below("/"), isRules)
+			has("hba_file") || HasOwnRules(server.Way)
 	case Mongo: // the image adds --auth in its entry point, which a command replaces
 		asks := server.Entrypoint || has("auth", "keyFile", "security.keyFile", "security.authorization")
 		return !asks || has("noauth")
@@ -75,4 +74,9 @@ func (p Protocol) MayTrust(server *settings.Config) bool {
 		return has("aclfile", "user")
 	}
 	return has("skip-grant-tables")
+}
+
+// HasOwnRules reports whether a container of PostgreSQL has mounted or written the rules for logins by the end of a way.
+func HasOwnRules(way *settings.Way) bool {
+	return slices.ContainsFunc(way.Files.Below("/"), func(file string) bool { return path.Base(file) == "pg_hba.conf" })
 }

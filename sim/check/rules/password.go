@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,7 +27,10 @@ func (s *subject) logins() (known login.Server) {
 	}
 	known.Protocol = login.OfServer(server.Profile.ID)
 	trusts := slices.ContainsFunc(server.Pods[0].Configs, known.Protocol.MayTrust)
-	if known.Protocol == "" || trusts || server.Touches("pg_hba.conf") {
+	if known.Protocol == login.Postgres {
+		trusts = trusts || server.Touches("pg_hba.conf") || slices.ContainsFunc(s.setUp(), login.HasOwnRules)
+	}
+	if known.Protocol == "" || trusts {
 		return known
 	}
 	if known.Protocol == login.Redis {
@@ -43,26 +47,54 @@ func (s *subject) logins() (known login.Server) {
 	return known
 }
 
-// hasAllVariables reports whether each variable of a container has a value. A Secret may be a mere placeholder.
-func hasAllVariables(pod *config.Pod, c *corev1.Container) bool {
-	env := pod.Env(c)
-	return !slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.ValueFrom != nil && env.Value(v.Name) == "" })
+// withUnknownSecrets returns a pod to which blank Secrets give unknown values: in a manifest they are placeholders.
+func withUnknownSecrets(pod *config.Pod) *config.Pod {
+	filled := *pod
+	filled.Data = func(ref config.Ref) (map[string]string, bool) {
+		data, found := pod.Data(ref)
+		if ref.Kind != "Secret" {
+			return data, found
+		}
+		values := map[string]string{}
+		for key, value := range data {
+			values[key] = cmp.Or(value, config.Hidden)
+		}
+		return values, len(values) > 0
+	}
+	return &filled
+}
+
+// setUp returns the ways of the scripts that may leave files for logins in the server's container: its command, its
+// postStart hook, and those that its image runs for a new database.
+func (s *subject) setUp() []*config.Way {
+	c, pod, start := MainContainer(s.Set), s.pod(0), s.Server(s.Set).Config().Way
+	ways := []*config.Way{start}
+	for _, run := range commandsOf(c) {
+		if run.field == postStart {
+			ways = append(ways, pod.Runs(c.Name, run.words)...)
+		}
+	}
+	for _, script := range start.Files.Glob("/docker-entrypoint-initdb.d/*.sh") {
+		ways = append(ways, pod.Runs(c.Name, []string{"bash", script})...)
+	}
+	return ways
 }
 
 // probeRefusal returns the refusal that makes a probe of the server fail each time, or nil.
 func (s *subject) probeRefusal(probe *corev1.Probe) (found *login.Refusal) {
-	server, pod, c := s.logins(), s.pod(0), MainContainer(s.Set)
-	if server.Accounts == nil || !hasAllVariables(pod, c) {
+	server, pod, c := s.logins(), withUnknownSecrets(s.pod(0)), MainContainer(s.Set)
+	if server.Accounts == nil {
 		return nil
 	}
 	trial := config.Trial{Container: c.Name, Command: config.ProbeCommand(c, probe), Replies: map[string]config.Reply{}}
 	var admitted []string // the same line may have a password in the variables of another way
-	for _, way := range s.ways(probe) {
-		started := *way
-		started.Files = s.Server(s.Set).Config().Way.Files // a start script may have written an option file
+	for _, way := range profile.Probed(pod, c, probe) {
 		for _, run := range way.Commands {
-			refusal := server.Refuses(&run, &started)
-			if refusal != nil && server.Refuses(&run, way) != nil && s.asksForPassword(server.Protocol, &run) {
+			refusal := server.Refuses(&run, way)
+			leavesLogin := func(earlier *config.Way) bool {
+				return server.Refuses(&run, &config.Way{Files: earlier.Files}) == nil
+			}
+			if refusal != nil && s.asksForPassword(server.Protocol, &run) && !slices.ContainsFunc(s.setUp(), leavesLogin) {
 				found, trial.Replies[run.Line()] = refusal, refusal.Reply
 			} else {
 				admitted = append(admitted, run.Line())
@@ -113,6 +145,11 @@ func (s *subject) withoutPassword(run command, c *corev1.Container) Spot {
 		return Spot{}
 	}
 	found := Spot{What: run.who(c) + " " + sendsNone(refusal), Why: "The server refuses the login. " + failed(run.field)}
+	if refusal.AsRoot && s.Server(s.Set).User() != 0 {
+		found.Severity = Should
+		found.What += ", unless the container's user has an account without one (fix: name a user, and set MYSQL_PWD)"
+		return found
+	}
 	if refusal.Unless != "" {
 		found.Severity = Should
 	}
@@ -167,7 +204,7 @@ func (m *Manifests) JobRefusal(s *Set, namespace string, spec *corev1.PodSpec) *
 	if server.Accounts == nil {
 		return nil
 	}
-	w := m.WorkloadOf(namespace, "job", spec)
+	pod := withUnknownSecrets(m.WorkloadOf(namespace, "job", spec).Pod(0))
 	reaches := func(host string) bool {
 		inNamespace := namespace == s.Namespace || slices.Contains(strings.Split(host, ".")[1:], s.Namespace)
 		isExternal := strings.Count(host, ".") > 1 && !strings.Contains(host+".", "."+s.Namespace+".")
@@ -175,11 +212,11 @@ func (m *Manifests) JobRefusal(s *Set, namespace string, spec *corev1.PodSpec) *
 	}
 	for _, c := range slices.Concat(spec.InitContainers, spec.Containers) {
 		isStock := software.Official(c.Image) || c.Image == MainContainer(s).Image // another may bring an option file
-		if !isStock || !hasAllVariables(w.Pod(0), &c) {
+		if !isStock {
 			continue
 		}
 		var refusals []*login.Refusal
-		for _, way := range w.Pod(0).Starts(c.Name) {
+		for _, way := range pod.Starts(c.Name) {
 			for _, run := range way.Commands {
 				isPing := profile.Is(&run, "*-cli ping")
 				if run.Container == c.Name && !isPing && server.Protocol.LogsIn(&run) && reaches(server.Protocol.Host(&run)) {

@@ -55,6 +55,8 @@ func (m *Manifests) mayManage(o scenarios.Manifest, s *Set) bool {
 	switch template := templateOf(o.Object); {
 	case kind == "ClusterRole":
 		return changesPods(o)
+	case kind == "ClusterRoleBinding", kind == "RoleBinding" && namespace == s.Namespace:
+		return m.bindsUnknownRole(o)
 	case namespace != s.Namespace:
 		return false
 	case kind == "Role":
@@ -63,6 +65,16 @@ func (m *Manifests) mayManage(o scenarios.Manifest, s *Set) bool {
 		return m.mayCallAPI(m.WorkloadOf(namespace, o.Object.GetName(), &template.Spec), template == &s.Spec.Template)
 	}
 	return false
+}
+
+// bindsUnknownRole reports whether a binding grants a role that is not in the manifests, and may allow to change pods.
+func (m *Manifests) bindsUnknownRole(binding scenarios.Manifest) bool {
+	kind, name := binding.Source().TextAt("roleRef", "kind"), binding.Source().TextAt("roleRef", "name")
+	isRole := func(o scenarios.Manifest) bool {
+		return o.Object.GetObjectKind().GroupVersionKind().Kind == kind && o.Object.GetName() == name
+	}
+	onlyReads := name == "view" || name == "system:auth-delegator"
+	return !onlyReads && !slices.ContainsFunc(slices.Concat(m.Objects, m.Others), isRole)
 }
 
 // changesPods reports whether a Role or a ClusterRole allows to change the labels of pods.
