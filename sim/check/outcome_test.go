@@ -80,9 +80,9 @@ func TestEndsAsTheProgramDoes(t *testing.T) {
 		{"3", "image: 'redis:7', args: [--cluster-enabled, 'yes', --appendonly, 'yes']", "all-killed", Yes, ""},
 		{"3", "image: 'redis:7', args: [--cluster-enabled, 'yes', --appendonly, 'yes']", "all-deleted", No, "nodes.conf has addresses that the other pods no longer have"},
 		// Members that leave their cluster whenever they end.
-		{"3", "image: 'consul:1', args: [agent, -server, -data-dir=/data], lifecycle: {preStop: {exec: {command: [consul, leave]}}}", "all-deleted", NotSimulated, "two simultaneous restarts"},
-		{"3", "image: 'consul:1', args: [agent, -server, -data-dir=/data], lifecycle: {preStop: {exec: {command: [consul, leave]}}}", "kill", Yes, ""},
-		{"3", "image: 'consul:1', args: [agent, -server, -data-dir=/data], lifecycle: {preStop: {exec: {command: [consul, leave]}}}", "restart", Yes, ""},
+		{"3", "image: 'consul:1', args: [agent, -server, -retry-join=db, -data-dir=/data], lifecycle: {preStop: {exec: {command: [consul, leave]}}}", "all-deleted", NotSimulated, "two simultaneous restarts"},
+		{"3", "image: 'consul:1', args: [agent, -server, -retry-join=db, -data-dir=/data], lifecycle: {preStop: {exec: {command: [consul, leave]}}}", "kill", Yes, ""},
+		{"3", "image: 'consul:1', args: [agent, -server, -retry-join=db, -data-dir=/data], lifecycle: {preStop: {exec: {command: [consul, leave]}}}", "restart", Yes, ""},
 		{"3", "image: 'bitnami/etcd:3.5', env: [{name: ETCD_INITIAL_CLUSTER, value: $(ALL)}, {name: ETCD_DATA_DIR, value: /data}], lifecycle: {preStop: {exec: {command: [/opt/bitnami/scripts/etcd/prestop.sh]}}}", "restart", Yes, ""},
 		// The probes of all members fail with any of them.
 		{"3", "image: 'bitnami/etcd:3.5', env: [{name: ETCD_INITIAL_CLUSTER, value: $(ALL)}, {name: ETCD_DATA_DIR, value: /data}], livenessProbe: {exec: {command: [etcdctl, endpoint, health, --cluster]}}", "node-lost", NotSimulated, "check all members"},
