@@ -34,9 +34,9 @@ const pace = 2
 func (b *baseScenario) takeClients() {
 	var headless []*corev1.Service
 	for _, m := range b.Objects {
-		service, is := m.Object.(*corev1.Service)
+		service, _ := m.Object.(*corev1.Service)
 		switch {
-		case !is, !b.ForClients(service), b.ForSidecar(service), b.Announces(service), b.unused(m):
+		case !b.takesClients(m):
 		case service.Spec.ClusterIP == corev1.ClusterIPNone:
 			headless = append(headless, service)
 		default:
@@ -84,6 +84,12 @@ func (b *baseScenario) takeClients() {
 	if len(b.clients) > 0 {
 		b.assume("the clients run outside the cluster and each sends %d operations a second: %s", pace, b.list())
 	}
+}
+
+// takesClients reports whether an object is a Service that the clients of the sets may use.
+func (b *baseScenario) takesClients(m scenarios.Manifest) bool {
+	service, is := m.Object.(*corev1.Service)
+	return is && b.ForClients(service) && !b.ForSidecar(service) && !b.Announces(service) && !b.unused(m)
 }
 
 // serve adds the clients of the Service, if the pods of a set serve it. A database is written and read through each Service that leads to

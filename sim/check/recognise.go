@@ -11,6 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
 )
@@ -20,7 +22,7 @@ type Recognition struct {
 	Runs     []string            // what runs in the sets, in lines of what a scenario has under runs; none for a set that runs no database
 	StandIns []string            // for each process that only stands in for the software of its set, what that means
 	Written  []*corev1.Service   // through which clients write data that a set keeps, with the selectors of the drills
-	Read     []*corev1.Service   // all that have clients in the drills
+	Read     []*corev1.Service   // all that clients may use
 	Defects  []string            // why the real pods or Services cannot work, although the simulated ones do
 	Volatile []string            // for each set without persistent storage, what that means
 	Missing  []string            // the objects that the manifests refer to but do not contain, one line for each kind
@@ -62,8 +64,10 @@ func Recognise(fsys fs.FS, manifests []string) (Recognition, error) {
 	if len(r.Written) == 0 {
 		b.exposeLoss(&r)
 	}
-	for _, c := range b.clients {
-		r.Read = append(r.Read, c.service)
+	for _, m := range b.Objects {
+		if b.takesClients(m) {
+			r.Read = append(r.Read, m.Object.(*corev1.Service))
+		}
 	}
 	if why, _ := b.astray(); why.Why != "" {
 		r.Defects = append(r.Defects, why.String())
@@ -88,7 +92,8 @@ func (b *baseScenario) unproven(s *rules.Set) (notes []string) {
 		notes = append(notes, fmt.Sprintf("The simulated pods of %s form one cluster, but the real ones may not: %s.",
 			s.Name, why))
 	}
-	if b.steered(s) && !b.LabelsOnce(s) && b.Answered(s)[askLabelDelay] == "" {
+	labellerKnown := b.Answered(s)[askLabelDelay] != "" || profile.Value(b.Server(s), fact.LabelsPrimary)
+	if b.steered(s) && !b.LabelsOnce(s) && !labellerKnown {
 		notes = append(notes, fmt.Sprintf("sim cannot tell what sets the label %s on the pods of %s, and simulates "+
 			"an operator. Without one, the Service %s has no endpoints.", b.PrimaryLabel(s), s.Name, b.WantsPrimary(s)))
 	}

@@ -204,7 +204,7 @@ func TestOnlyRemediesThatRun(t *testing.T) {
 	require.Regexp(t, `out-of-service.*the new pod is sealed`, worstIn(c, "node-lost").Stuck[0].Cure[0])
 
 	galera := kept("3", "image: 'bitnamilegacy/mariadb-galera:12', env: [{name: MARIADB_ROOT_PASSWORD, value: x}, {name: MARIADB_GALERA_MARIABACKUP_PASSWORD, value: x}, "+
-		"{name: MARIADB_GALERA_CLUSTER_ADDRESS, value: 'gcomm://db-0.db,db-1.db,db-2.db'}], readinessProbe: {exec: {command: [mariadb-admin, status]}}",
+		"{name: MARIADB_GALERA_CLUSTER_ADDRESS, value: 'gcomm://db-0.db,db-1.db,db-2.db'}], readinessProbe: {exec: {command: [mariadb-admin, -uroot, -px, status]}}",
 		"mountPath: /data", "mountPath: /bitnami/mariadb")
 	worst := worstIn(cardWith(t, galera, Options{Drills: []string{"shutdown"}}), "shutdown")
 	require.Equal(t, No, worst.Verdict)
