@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/internal/measure"
 )
@@ -91,7 +92,7 @@ func TestTheStatedResultHoldsInEachNamedDrill(t *testing.T) {
 	all, _ := c.consequences()
 	require.Len(t, all, 3)
 	require.Equal(t, []string{"kill", "hang"}, all[0].Drills)
-	require.Contains(t, all[0].Tried, "back in 80 s")
+	require.Contains(t, all[0].Tried, "back within 80 s")
 }
 
 func TestWhatWasStuckBeforeIsNotBlamed(t *testing.T) {
@@ -105,4 +106,15 @@ spec: {volumeSnapshotClassName: absent, source: {persistentVolumeClaimName: data
 	stuck := results["bad-update"].Stuck
 	require.NotEmpty(t, stuck)
 	require.False(t, slices.ContainsFunc(stuck, func(s Stuck) bool { return strings.Contains(s.Object, "orphan") }))
+}
+
+// Redis writes a snapshot on SIGTERM, so only a kill loses the writes since the last one.
+func TestACleanStopIsNotBlamedOnSnapshots(t *testing.T) {
+	base := baseOf(t, kept("3", `image: "redis:7.4", args: [--save, "300 1"]`))
+	rec := &sim.Recording{Failovers: []sim.Failover{{Set: "db", OldPrimary: "db-2", NewPrimary: "db-0"}}}
+	for drill, reason := range map[string]string{"all-killed": "appendonly", "all-deleted": "db-0 became the primary"} {
+		e := evidence{Suite: &Suite{base: base}, r: &run{drill: &drills[drillNumber(drill)-1]}, rec: rec}
+		why, _ := e.whyLost(&hit{Set: &base.Sets[0], name: "db"})
+		require.Contains(t, why, reason)
+	}
 }

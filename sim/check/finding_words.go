@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/check/rules"
@@ -110,6 +111,8 @@ func resultWithFix(group []*symptom) string {
 	switch {
 	case r.Drill == starting.ID:
 		return "it starts"
+	case r.Survived() && slices.ContainsFunc(group, func(like *symptom) bool { return like.after.noModel() != "" }):
+		return "the pods come back" // nothing is known about the database in them
 	case s.lost() && r.Survived() && keepsWrites:
 		return "no acknowledged write is lost"
 	case s.lost() && r.Verdict == Lost:
@@ -124,6 +127,8 @@ func resultWithFix(group []*symptom) string {
 		return "the drill passes"
 	case seconds == 0:
 		return "no outage"
+	case slices.ContainsFunc(group, func(like *symptom) bool { return like.after.outage() != r.outage() }):
+		return "back within " + r.outage()
 	}
 	return "back in " + r.outage()
 }

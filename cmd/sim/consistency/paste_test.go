@@ -198,8 +198,10 @@ func merge(into, fields object) {
 
 func mergeItem(into object, list string, item object) {
 	old := into.items(list).find(func(old object) bool {
-		sameMount := item["mountPath"] != nil && old["mountPath"] == item["mountPath"]
-		return sameMount || old["name"] == item["name"]
+		if item["mountPath"] != nil { // a volume may be mounted several times
+			return old["mountPath"] == item["mountPath"]
+		}
+		return old["name"] == item["name"]
 	})
 	if old == nil {
 		into.add(list, item)

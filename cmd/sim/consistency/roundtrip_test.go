@@ -51,7 +51,7 @@ func (e ending) String() string {
 }
 
 // triedFix splits the sentence about a tried fix into the change, if the sentence names it, and the promise.
-var triedFix = regexp.MustCompile(`^(?:tried: |with (.*?), )((?:it|no|fewer|the drill|back in) .*?)(?:\. .*)?$`)
+var triedFix = regexp.MustCompile(`^(?:tried: |with (.*?), )((?:it|no|fewer|the drill|the pods|back) .*?)(?:\. .*)?$`)
 
 // keeps reports whether a drill ends as promised, and whether the test knows what the promise means.
 func (e ending) keeps(promise string) (kept, known bool) {
@@ -68,6 +68,9 @@ func (e ending) keeps(promise string) (kept, known bool) {
 		return e.worst().Verdict == "data lost" && e.losesAll, true
 	case "the drill then fails for another reason":
 		return !survived, true
+	case "the pods come back":
+		unmodelled := e.worst().Verdict == "not simulated" && strings.Contains(e.worst().Reason, "no model")
+		return survived || unmodelled, true
 	case "no outage":
 		return survived && e.outage() <= tolerated(0), true
 	}
