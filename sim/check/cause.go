@@ -30,7 +30,7 @@ func (l *lab) explainAll() {
 		for i := range l.symptoms {
 			if s := &l.symptoms[i]; l.tried[tip].held && s.mendedBy(l.tip(tip)) {
 				l.vet(tip)
-				s.losses = l.losses(tip)
+				s.losses, s.needs = l.losses(tip), l.keeper(s.cause)
 			}
 		}
 	}

@@ -135,8 +135,3 @@ func (c comparison) lost() (text string) {
 	}
 	return text
 }
-
-// destructionWarning is the clause that stands beside a change which loses data. lost is what comparison.lost returns.
-func destructionWarning(lost string) string {
-	return "do not make this change alone: the database then " + lost
-}

@@ -32,6 +32,8 @@ func (b *baseScenario) forReader(r *Result) {
 		s.each(func(c *Cure) {
 			if *c = c.general(r.Doubtful); set != nil {
 				b.qualify(c, s, set, neverRan)
+			} else if c.losesWrites() {
+				b.warnOfEmptying(c, r)
 			}
 		})
 		b.heedOperators(s)
@@ -89,6 +91,16 @@ func (b *baseScenario) qualify(c *Cure, s *Stuck, set *rules.Set, neverRan bool)
 	}
 	if c.does(replacesPod) && b.StartsSealed(set) {
 		c.Proof.Instead = b.fact(set, fact.AfterRestart)
+	}
+}
+
+// warnOfEmptying adds to a command that loses writes, and is about no StatefulSet, which databases keep nothing at all
+// when their pod is replaced.
+func (b *baseScenario) warnOfEmptying(c *Cure, r *Result) {
+	for i := range b.Sets {
+		if s := &b.Sets[i]; r.hits(s) && b.emptied(s) {
+			c.Remarks = slices.Insert(c.Remarks, 0, why.Remark{Text: s.Name + " loses all its data with its pod"})
+		}
 	}
 }
 

@@ -43,14 +43,16 @@ func TestLooseningAPDBOverAnEmptyDirIsNoPlainFix(t *testing.T) {
 	require.NotContains(t, f.Says, "loses", "the pod was not evicted")
 	require.Equal(t, "budget-blocks", f.Rule)
 	require.Nil(t, f.Remedy)
-	require.Contains(t, f.Tried, "Do not make this change alone: the database then loses all its data in drain")
+	require.Contains(t, f.Tried, "loses all its data in drain. Do not make this change before you have fixed no-data-volume")
+	require.Contains(t, c.Results[1].Stuck[0].Cure[0], "db loses all its data")
 }
 
 func TestFixLoosensAPDBOnlyOnceTheDataIsSafe(t *testing.T) {
 	file := scenarios.GivenFile{Name: "m.yaml", Data: []byte(onVolume("emptyDir: {}") + blockingPDB)}
 	files := new(scenarios.Given).With(file)
 	check := func(_ context.Context, files *scenarios.Given, _ []string) (*Card, error) {
-		return card(t, files, file.Name, Options{Drills: []string{"drain"}}), nil
+		// To accept a blocked drain is not to accept a loss.
+		return card(t, files, file.Name, Options{Drills: []string{"drain"}, Accept: []string{"drain=by hand"}}), nil
 	}
 	before, _ := check(t.Context(), files, nil)
 
@@ -62,6 +64,7 @@ func TestFixLoosensAPDBOnlyOnceTheDataIsSafe(t *testing.T) {
 	both, err := (&Search{Check: check}).Fix(t.Context(), files, before)
 	require.NoError(t, err)
 	require.True(t, both.Passed, both.Verdict)
+	require.Equal(t, Yes, both.Results[1].Verdict)
 }
 
 func TestACauseNamesItsLossInOtherDrills(t *testing.T) {
@@ -111,10 +114,10 @@ spec: {volumeSnapshotClassName: absent, source: {persistentVolumeClaimName: data
 // Redis writes a snapshot on SIGTERM, so only a kill loses the writes since the last one.
 func TestACleanStopIsNotBlamedOnSnapshots(t *testing.T) {
 	base := baseOf(t, kept("3", `image: "redis:7.4", args: [--save, "300 1"]`))
-	rec := &sim.Recording{Failovers: []sim.Failover{{Set: "db", OldPrimary: "db-2", NewPrimary: "db-0"}}}
+	rec := &sim.Recording{Failovers: []sim.Failover{{Set: "db", OldPrimary: "db-2", NewPrimary: "db-0", LostWrites: 4}}}
 	for drill, reason := range map[string]string{"all-killed": "appendonly", "all-deleted": "db-0 became the primary"} {
 		e := evidence{Suite: &Suite{base: base}, r: &run{drill: &drills[drillNumber(drill)-1]}, rec: rec}
-		why, _ := e.whyLost(&hit{Set: &base.Sets[0], name: "db"})
+		why := e.whyLost(&hit{Set: &base.Sets[0], name: "db"}).why
 		require.Contains(t, why, reason)
 	}
 }

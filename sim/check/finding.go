@@ -29,17 +29,16 @@ type Finding struct {
 
 	Remedy *Remedy `json:"remedy,omitempty"` // only what was tried
 
-	must     bool     // the card fails for its advice
-	slight   bool     // everybody is served meanwhile
-	urgent   bool     // it qualifies the verdict, so the short card has it before all that does not fail
-	common   bool     // its advice holds for any workload
-	aside    bool     // Why is what the run shows, and may have nothing to do with the cause
-	wipes    bool     // the change recreates a set whose data is not persistent
-	change   string   // what was tried, with fields and values
-	ending   string   // of the drill with that
-	destroys string   // what the database loses only with that; see comparison.lost
-	run      *Result  // the worst
-	runs     []string // the values for Options.Runs that it suggests
+	must   bool     // the card fails for its advice
+	slight bool     // everybody is served meanwhile
+	urgent bool     // it qualifies the verdict, so the short card has it before all that does not fail
+	common bool     // its advice holds for any workload
+	aside  bool     // Why is what the run shows, and may have nothing to do with the cause
+	wipes  bool     // the change recreates a set whose data is not persistent
+	change string   // what was tried, with fields and values
+	ending string   // of the drill with that
+	run    *Result  // the worst
+	runs   []string // the values for Options.Runs that it suggests
 }
 
 // Remedy is what to paste, with all that has to be known first.
@@ -132,10 +131,13 @@ func (c *Card) consequences() (all []Finding, told []*Advice) {
 			f.Rule, f.Where, f.must, f.slight, told = a.Rule, a.spot(), a.open(), false, append(told, a)
 			told = append(told, c.joinFellows(&f, s)...)
 		}
-		if s.cause != nil {
-			f.ending, f.destroys = resultWithFix(named), s.losses.lost()
+		switch {
+		case s.losses != nil:
+			f.Remedy, f.ending = nil, "the database "+s.losses.lost()+". "+caution(s.needs)
+		case s.cause != nil:
+			f.ending = resultWithFix(named)
 		}
-		if f.Remedy == nil || f.destroys != "" {
+		if f.Remedy == nil {
 			f = f.withoutRemedy()
 		} else {
 			f.Tried = "tried: " + f.ending
@@ -169,9 +171,7 @@ func (c *Card) joinFellows(f *Finding, s *symptom) (told []*Advice) {
 func (f Finding) withoutRemedy() Finding {
 	if f.Remedy, f.Tried = nil, ""; f.ending != "" {
 		f.Tried = "with " + f.change + ", " + f.ending
-		if f.destroys != "" {
-			f.Tried += ". " + capital(destructionWarning(f.destroys))
-		} else if f.wipes {
+		if f.wipes {
 			f.Tried += ". That means recreating a set whose data is not persistent: save the data first"
 		}
 	}
@@ -193,7 +193,8 @@ func (s *symptom) joins(group []*symptom) bool {
 	if s.cause == nil || head.cause == nil {
 		return s.cause == head.cause && s.refuted == head.refuted && (s.likeness() == head.likeness() || head.readsLike(s))
 	}
-	if s.fails() == head.fails() && !s.after.endsLike(head.after) {
+	sameResult := s.after.endsLike(head.after) && (s.after.Verdict != Lost || s.lost() == head.lost())
+	if s.fails() == head.fails() && !sameResult {
 		return false
 	}
 	// The same advice for another StatefulSet is another change, so it may add no drill.

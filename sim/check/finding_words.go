@@ -46,7 +46,7 @@ func (s *symptom) effect() string {
 	case s.harm == measure.StaysDown && s.loses() && !s.Pending:
 		return name + " " + s.loss() + " and does not recover."
 	case s.loses():
-		return name + " " + s.loss() + " and fails the drill."
+		return name + " fails the drill and also " + s.loss() + "."
 	case s.harm == measure.StaysDown && s.Pending:
 		return s.victim(name) + " is unavailable for more than " + inWords(seconds) + "."
 	case s.harm == measure.StaysDown:
@@ -117,12 +117,12 @@ func resultWithFix(group []*symptom) string {
 		return "no acknowledged write is lost"
 	case s.lost() && r.Verdict == Lost:
 		return "fewer writes are lost"
+	case r.Verdict == No, r.Verdict == Lost && s.harm == measure.Fails && s.loses():
+		return "the drill then fails for another reason"
 	case r.Verdict == Lost && s.harm == measure.Fails:
-		return "the drill goes on, but the database " + r.loss()
+		return "the database " + r.loss()
 	case r.Verdict == Lost:
 		return "it comes back, but " + r.loss()
-	case r.Verdict == No:
-		return "the drill then fails for another reason"
 	case s.lost() || !isTimed || isForced && seconds > 0:
 		return "the drill passes"
 	case seconds == 0:

@@ -83,6 +83,11 @@ spec: {minAvailable: 9, selector: {matchLabels: {app: web}}}
 	said := strings.Join(strings.Fields(string(text(t, is, 200))), " ")
 	require.Contains(t, said, `'{"spec":{"minAvailable":8}}'`)
 	require.Contains(t, said, "It requires 9 healthy pods, and with no more than that it never allows one.")
+
+	// The drain that the neighbour holds up has evicted the database all the same.
+	_, results := ran(t, memberOf("1", `image: "postgres:17"`)+web, "drain")
+	drained := results["drain"]
+	require.True(t, drained.Verdict == No && drained.emptied(), drained.Claims)
 }
 
 // Storage in the network survives a node only if it keeps more than one copy.

@@ -34,11 +34,11 @@ func (e *evidence) known(h *hit, seen string) (all []Claim) {
 	if h.trouble == software.Untouched {
 		return all
 	}
-	if e.refusal == nil { // else the drill did not get as far as that
+	if e.refusal == nil || h.Replicas == 1 && e.removedPod(h) { // else the drill did not get as far as that
 		all = append(all, e.asClaims(h, e.expected(h, seen), seen)...)
 	}
 	switch verdict, why := b.replaced(e.r, h.Set, h.trouble); {
-	case verdict == Lost && e.refusal != nil: // the pods were not replaced
+	case verdict == Lost && e.refusal != nil && !e.removedPod(h):
 		all = append(all, doubted(uncounted, lossFigure)...)
 	case verdict == Lost && (seen != Lost || b.steered(h.Set)):
 		all = append(append(all, claimed(Documented, Lost, why).from(aboutVolumes)), doubted(uncounted, lossFigure)...)

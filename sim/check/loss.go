@@ -77,11 +77,9 @@ func (e *evidence) lost() Claim {
 	case gone && b.Left(h.Set) != "":
 		c.cause = c.cause.explained(b.Left(h.Set))
 	case len(losers) == 1 && h.Modelled() && !b.Caches(h.Set):
-		why, accepted := e.whyLost(h)
-		c.cause, c.accepted = c.cause.explained(why), accepted
-		if why != "" && why == b.SinceSnapshot(h.Set) {
-			c.cause.Rule = "no-log"
-		}
+		reason := e.whyLost(h)
+		c.cause = c.cause.explained(reason.why)
+		c.cause.Rule, c.accepted = reason.rule, reason.accepted
 	}
 	c.cause.NoneLeft = gone && slices.Contains(measure.LossOf(e.rec).Emptied, h.name)
 	if copied, _ := b.Copied(h.Set); copied && h.Replicas == 1 {
@@ -90,8 +88,15 @@ func (e *evidence) lost() Claim {
 	return c
 }
 
-// whyLost says why the model of a set has lost writes, or why that is accepted; both may be "".
-func (e *evidence) whyLost(h *hit) (why, accepted string) {
+// lossReason explains missing writes. Each field may be "".
+type lossReason struct {
+	why      string
+	rule     string // see Cause.Rule
+	accepted string // why the software is meant to lose them
+}
+
+// whyLost says why the model of a set has lost writes.
+func (e *evidence) whyLost(h *hit) lossReason {
 	b, s := e.base, h.Set
 	bootstrapped := func(event sim.Event) bool { return event.Verb == trace.VerbBootstrap && event.At > e.r.at }
 	lag := func(program *software.Program) string {
@@ -106,37 +111,48 @@ func (e *evidence) whyLost(h *hit) (why, accepted string) {
 	}
 	switch program, _ := b.Recognised(s); {
 	case !s.Said && s.Replicas > 1 && failover != "":
-		return failover, ""
+		return lossReason{why: failover}
 	case b.PerNode(s) && len(e.moved(s, e.rec)) > 0:
-		return "the data stays on the nodes that the pods left", ""
+		return lossReason{why: "the data stays on the nodes that the pods left"}
 	case b.ForcesBootstrap(s) && b.Outlives(s) && slices.ContainsFunc(e.rec.Events, bootstrapped):
-		return "the start script forces the bootstrap, so a member without the last writes started the new cluster and the others copied it", ""
-	case b.SnapshotsOnly(s) && e.stoppedInOrder() && e.lossyFailover(h) != "": // SIGTERM has written a snapshot
-		return e.lossyFailover(h), ""
+		return lossReason{why: "the start script forces the bootstrap, " +
+			"so a member without the last writes started the new cluster and the others copied it"}
+	case b.SnapshotsOnly(s) && !e.kills() && e.lossyFailover(h) != "":
+		return lossReason{why: e.lossyFailover(h)}
 	case b.SnapshotsOnly(s):
-		return b.SinceSnapshot(s), ""
+		return lossReason{why: b.SinceSnapshot(s), rule: "no-log"}
 	case program == nil || program.Lag == nil || !b.Outlives(s) || b.Forgets(s):
 	case e.uncopied(h):
-		return lag(program) + ", and there is no second copy", ""
+		return lossReason{why: lag(program) + ", and there is no second copy"}
 	case !slices.ContainsFunc(e.rec.Lost, func(w sim.LostWrite) bool { return w.At < e.r.at-program.Lag.Within || w.At > e.r.at+time.Second }):
-		return "", "by design: " + lag(program)
+		return lossReason{accepted: "by design: " + lag(program)}
 	}
-	return "", ""
+	return lossReason{}
 }
 
-// stoppedInOrder reports whether the drill ends processes with SIGTERM, if at all.
-func (e *evidence) stoppedInOrder() bool {
-	return !slices.Contains([]software.Trouble{software.Killed, software.AllKilled, software.AllDark}, e.r.drill.does)
+// kills reports whether the drill restarts processes without SIGTERM, so that they fall back to an old snapshot.
+func (e *evidence) kills() bool {
+	does := e.r.drill.does
+	return does == software.Killed || does == software.AllKilled || does == software.AllDark
 }
 
-// lossyFailover describes the last failover to another member in a run that has lost writes; "" if there was none.
+// lossyFailover describes the last failover to another member that has lost writes; "" if there was none.
 func (e *evidence) lossyFailover(h *hit) string {
 	for _, f := range slices.Backward(e.rec.Failovers) {
-		if f.Set == h.name && f.At >= e.r.at && f.NewPrimary != "" && f.NewPrimary != f.OldPrimary {
+		if f.Set == h.name && f.LostWrites > 0 && f.NewPrimary != "" && f.NewPrimary != f.OldPrimary {
 			return f.NewPrimary + " became the primary without the last writes of " + f.OldPrimary
 		}
 	}
 	return ""
+}
+
+// removedPod reports whether a run has removed a pod of a set.
+func (e *evidence) removedPod(h *hit) bool {
+	return slices.ContainsFunc(e.rec.Events, func(event sim.Event) bool {
+		isOwn := func(m int) bool { return event.Name == trace.Name(h.Namespace, h.Pod(m)) }
+		isRemoval := event.At >= e.r.at && event.Kind == "Pod" && event.Verb == trace.VerbDelete
+		return isRemoval && slices.ContainsFunc(h.members, isOwn)
+	})
 }
 
 // uncopied reports whether a database in parts has one copy of its data, although the run has spared members that could have had another.

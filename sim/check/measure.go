@@ -79,6 +79,7 @@ func (b *Suite) measure(r *run, rec *sim.Recording) Result {
 	}
 	result.Omits = e.omits()
 	result = result.concluded(e.claims()...)
+	result.Cause.ByDesign = result.Verdict == Lost && (result.Accepted != "" || b.forgets(&result))
 	b.heedLuck(r, &result, rec)
 	return result
 }

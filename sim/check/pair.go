@@ -38,7 +38,7 @@ func (p pair) judge() try.Judgement {
 	if endedEarly := after.Failed && !before.Failed; endedEarly && after.Loss.Extent < before.Loss.Extent {
 		after.Loss = before.Loss // nobody could read what is left
 	}
-	if before.Failed && !after.Failed && p.after.Accepted != "" {
+	if before.Failed && !after.Failed && p.after.Cause.ByDesign {
 		after.Loss = before.Loss // it loses only what the software is meant to lose
 	}
 	return try.Judge(before, after)
@@ -71,7 +71,7 @@ func (p pair) adds() measure.Harm {
 }
 
 // destroys reports whether the change loses data that is kept without it, and that the software is meant to keep.
-func (p pair) destroys() bool { return p.judge().Risk == fix.Destroys && p.after.Accepted == "" }
+func (p pair) destroys() bool { return p.judge().Risk == fix.Destroys && !p.after.Cause.ByDesign }
 
 // mends reports whether a change may be called the cause: the harm's own measure has to go away or clearly shrink. Half
 // of the missing writes have to be there; an outage has to end, or to lose a quarter and to read as shorter.

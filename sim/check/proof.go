@@ -87,6 +87,24 @@ func (b *Suite) wipes(t *rules.Tip) bool {
 	return t.Lasting() != "" && slices.ContainsFunc(b.tips, func(other rules.Tip) bool { return other.Set == t.Set && other.Empties })
 }
 
+// keeper returns the id of other advice that gives the data of a change's StatefulSet a lasting place, or "".
+func (b *Suite) keeper(t *rules.Tip) string {
+	for _, other := range b.tips {
+		if other.Set == t.Set && other.Rule != t.Rule && slices.Contains(withPods, other.Rule.ID) {
+			return other.Rule.ID
+		}
+	}
+	return ""
+}
+
+// caution says what to do about a change that loses data. needs is the result of keeper.
+func caution(needs string) string {
+	if needs == "" {
+		return "Do not make this change alone"
+	}
+	return "Do not make this change before you have fixed " + needs
+}
+
 // decides reports whether a tip is about where the data is, or gives copies to data that has none.
 func (b *Suite) decides(t *rules.Tip) bool {
 	return slices.Contains(aboutPlace, t.Rule.ID) || t.Rule.ID == rules.OneCopy && t.Set.Divides() && b.base.Copies(t.Set).N == 1
@@ -102,6 +120,7 @@ type proof struct {
 	harms    bool     // something ends worse
 	slows    bool     // nothing does, but clients wait for longer: that is no reason against a good practice
 	risk     fix.Risk // Destroys if some drill loses data only with the change
+	needs    string   // the advice that would keep that data; "" if there is none
 	joint    bool     // it was tried in several sets of one database together
 	tried    []string // the drills that were run for it, those first in which something is better
 	better   []string // those
@@ -143,7 +162,7 @@ func (p *proof) text(must, together bool) string {
 	case p.kind == someBetter:
 		text = "with this change, " + p.detail + "; other drills were not compared"
 	case p.kind == destructive:
-		return destructionWarning(p.detail)
+		return "with this change, the database " + p.detail + ". " + caution(p.needs)
 	case p.kind == onlySlower && must:
 		text = "with this change, " + p.detail
 	case p.kind == onlySlower:
@@ -179,6 +198,7 @@ func (l *lab) prove(tip int) proof {
 		set = strings.TrimPrefix(t.Object, "StatefulSet ")
 	}
 	is, needs, untried, concerned := c.proof(set), t.Rule.Drill, l.untried(t), l.concerned(tip)
+	is.needs = l.keeper(t)
 	var veiled []string
 	for _, drill := range l.of(tip).veiled {
 		if drill > 0 {

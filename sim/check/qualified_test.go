@@ -28,7 +28,7 @@ func TestArbiterHasNothingToLose(t *testing.T) {
 	assert.True(t, worstIn(c, "all-deleted").Survived(), c.Verdict)
 	assert.Contains(t, c.headline(), "db and arb")
 	b, _ := ran(t, manifest, "kill")
-	why, _ := (&evidence{Suite: b}).whyLost(&hit{Set: b.base.set("db")})
+	why := (&evidence{Suite: b}).whyLost(&hit{Set: b.base.set("db")}).why
 	assert.Contains(t, why, "w: 1")
 	for _, s := range c.gist.symptoms {
 		assert.Equal(t, "db", s.database())

@@ -23,6 +23,7 @@ type Cause struct {
 	LocalDisks bool     // volumes went with their machines
 	NoneLeft   bool     `json:",omitempty"` // the missing writes are all that the database had
 	Rule       string   `json:",omitempty"` // the advice that removes the Why, so that its trial can refute the Why
+	ByDesign   bool     `json:",omitempty"` // the software is meant to lose these writes, whatever the user accepts
 	Runs       []string // the values for Options.Runs that it suggests
 }
 

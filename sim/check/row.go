@@ -40,11 +40,11 @@ func (c *Card) rows() (all []row) {
 	return all
 }
 
-// compare orders rows by their verdicts, the worst last.
+// compare orders rows, the worst last. Those that differ only in their outages keep the order of the drills.
 func (r *row) compare(other *row) int {
-	harms := map[string]measure.Harm{ByHand: measure.NeedsPerson, No: measure.Fails, Lost: measure.LosesData}
-	a, b := r.worst, other.worst
-	return cmp.Or(cmp.Compare(a.standing(), b.standing()), cmp.Compare(harms[a.Verdict], harms[b.Verdict]))
+	a, b := r.worst.outcome(), other.worst.outcome()
+	a.Down, a.Downtime = b.Down, b.Downtime
+	return cmp.Or(cmp.Compare(r.worst.standing(), other.worst.standing()), measure.Compare(a, b))
 }
 
 // tally is the worst verdict, and for how many of the runs it is so if not for all.

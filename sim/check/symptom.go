@@ -31,6 +31,7 @@ type symptom struct {
 	fellows  []*rules.Tip     // that were tried together with it
 	wipes    bool             // it recreates a set whose data is not persistent
 	losses   comparison       // the drills that lose data only with it
+	needs    string           // the advice that would keep that data
 	after    *Result          // the worst run with it
 	vain     []string         // what was tried and does not help
 	refuted  bool             // the reason that the run gives was removed in vain
@@ -62,8 +63,7 @@ func (l *lab) observe() (all []symptom) {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b symptom) int {
-		first, second := a.gravity(), b.gravity()
-		return cmp.Or(slices.Compare(second[:], first[:]), cmp.Compare(b.span(), a.span()))
+		return cmp.Or(b.gravity().compare(a.gravity()), cmp.Compare(b.span(), a.span()))
 	})
 	return all
 }
@@ -141,12 +141,32 @@ func (s *symptom) pinned() bool {
 	return s.set.TiedTo() != "" && slices.ContainsFunc(s.Stuck, unplaced)
 }
 
-// gravity orders symptoms, the worst last.
-func (s *symptom) gravity() [5]int {
-	one := map[bool]int{true: 1}
-	feltByClients := s.harm != measure.NeedsPerson
-	extent := s.outcome().Loss.Extent
-	return [...]int{one[s.fails()], one[s.neverStarts()], one[feltByClients], int(s.harm), int(extent)}
+// gravity is what decides the place of a symptom in the report.
+type gravity struct {
+	fails, neverStarts bool
+	harm               measure.Harm
+	loss               measure.Extent
+}
+
+func (s *symptom) gravity() gravity {
+	return gravity{s.fails(), s.neverStarts(), s.harm, s.outcome().Loss.Extent}
+}
+
+// compare orders symptoms, the worst last. One that only needs a person is the least, since no client notices it.
+func (g gravity) compare(other gravity) int {
+	return cmp.Or(trueLast(g.fails, other.fails), trueLast(g.neverStarts, other.neverStarts),
+		trueLast(g.harm != measure.NeedsPerson, other.harm != measure.NeedsPerson),
+		cmp.Compare(g.harm, other.harm), cmp.Compare(g.loss, other.loss))
+}
+
+func trueLast(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return 1
+	}
+	return -1
 }
 
 // span orders outages: those that end by their minutes, and the others by the share of the data. Of all else the drill comes first that is
@@ -175,7 +195,7 @@ func (s *symptom) alone() bool {
 // likeness is what symptoms have in common that a change mends all or none of.
 type likeness struct {
 	set       *rules.Set
-	gravity   [5]int
+	gravity   gravity
 	family    rules.Family
 	mechanism string
 }

@@ -95,9 +95,6 @@ func (b *Suite) try(ctx context.Context, t trial) ([]Result, error) {
 		return nil, nil
 	}
 	result, err := f.outcome(ctx, runs[t.nth])
-	if result.Accepted == "" && f.forgets(&result) {
-		result.Accepted = "only cached data is lost"
-	}
 	return []Result{result}, err
 }
 

@@ -51,7 +51,7 @@ func (e ending) String() string {
 }
 
 // triedFix splits the sentence about a tried fix into the change, if the sentence names it, and the promise.
-var triedFix = regexp.MustCompile(`^(?:tried: |with (.*?), )((?:it|no|fewer|the drill|the pods|back) .*?)(?:\. .*)?$`)
+var triedFix = regexp.MustCompile(`^(?:tried: |with (.*?), )((?:it|no|fewer|the drill|the database|the pods|back) .*?)(?:\. .*)?$`)
 
 // keeps reports whether a drill ends as promised, and whether the test knows what the promise means.
 func (e ending) keeps(promise string) (kept, known bool) {
@@ -62,9 +62,9 @@ func (e ending) keeps(promise string) (kept, known bool) {
 	case "no acknowledged write is lost":
 		return survived && !e.loseData(), true
 	case "fewer writes are lost", "it comes back, but loses acknowledged writes",
-		"the drill goes on, but the database loses acknowledged writes":
+		"the database loses acknowledged writes":
 		return (survived || e.worst().Verdict == "data lost") && !e.losesAll, true
-	case "it comes back, but loses all its data", "the drill goes on, but the database loses all its data":
+	case "it comes back, but loses all its data", "the database loses all its data":
 		return e.worst().Verdict == "data lost" && e.losesAll, true
 	case "the drill then fails for another reason":
 		return !survived, true
@@ -117,6 +117,9 @@ func eachFix(t *trial, judge func(f finding, promise string, before, after repor
 	}
 }
 
+// lossIn matches the loss that a warning states, and its drills.
+var lossIn = regexp.MustCompile(`(loses all its data|loses acknowledged writes) in (.*?)(?:, and |$)`)
+
 var warnsOfLoss = regexp.MustCompile(`loses|are lost|starts empty|DANGER`)
 
 // addLossDrills adds the drills in which a fix that gives up a volume or a node would lose data.
@@ -128,8 +131,22 @@ func (t *trial) addLossDrills() {
 func printedFixesWork(t *trial) {
 	t.addLossDrills()
 	eachFix(t, func(f finding, promise string, before, after report) {
+		promises := map[string]string{}
+		for _, loss := range lossIn.FindAllStringSubmatch(promise, -1) {
+			for _, drill := range strings.Fields(strings.NewReplacer(",", "", " and ", " ").Replace(loss[2])) {
+				promises[drill] = loss[1]
+				t.expect(after.Results.of(drill).loseData() || !after.Results.of(drill).worst().survived(),
+					"sim says %q, but %s is then survived", f.Tried, drill)
+			}
+		}
 		for _, drill := range f.Drills {
-			end := after.ending(drill, f)
+			if len(promises) > 0 && promises[drill] == "" {
+				continue // the warning states no result for it
+			}
+			end, promise := after.ending(drill, f), promise
+			if promises[drill] != "" {
+				promise = "the database " + promises[drill]
+			}
 			kept, known := end.keeps(promise)
 			if !known {
 				t.expect(false, "the test cannot read %q: extend keeps", promise)
