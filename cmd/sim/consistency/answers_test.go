@@ -39,7 +39,6 @@ type finding struct {
 	Drills, TriedInVain                        []string
 	Remedy                                     struct {
 		Edits []struct{ Where, YAML string }
-		Heed  string
 	}
 }
 
@@ -205,15 +204,16 @@ func (r run) lostWrites() (lost int) {
 
 var generatedSuffix = regexp.MustCompile(`-[a-z0-9]{5}$`)
 
-// hasRecovered reports whether a pod is Ready. If a pod with a generated name is gone, another of its owner counts.
-func (r run) hasRecovered(name string) (recovered bool) {
+// hasRecovered reports whether a pod is Ready. If a pod with a generated name is gone, its successor counts:
+// a pod of the same owner that was not Ready in the earlier run.
+func (r run) hasRecovered(name string, earlier run) (recovered bool) {
 	for _, p := range r.Pods {
 		other := qualified(p.Namespace, p.Name)
 		if other == name {
 			return p.Ready
 		}
 		sameOwner := generatedSuffix.ReplaceAllString(other, "") == generatedSuffix.ReplaceAllString(name, "")
-		recovered = recovered || sameOwner && p.Ready
+		recovered = recovered || sameOwner && p.Ready && !slices.Contains(earlier.Pods, p)
 	}
 	return recovered
 }
@@ -242,6 +242,7 @@ type fact struct {
 	Kind, Text string
 	Workload   reference
 	Lasts      bool
+	ForSeconds float64
 }
 
 // isAbout reports whether a fact is about a workload, or about a drain that a PDB blocks.
@@ -272,9 +273,11 @@ type failureTable struct {
 
 type failureCase struct {
 	failure
-	Effect string
-	Cause  struct{ Of reference }
-	Remedy struct {
+	Effect  string
+	Lasts   bool
+	Seconds float64
+	Cause   struct{ Of reference }
+	Remedy  struct {
 		Changes []struct{ Commands []string }
 		Leaves  []struct{ Effect string }
 	}

@@ -41,7 +41,7 @@ func runAgreesWithCheck(t *trial) {
 		t.expect(len(ran.Outcome.NotSimulated) > 0, "check cannot simulate it, but run says %q", ran.Outcome.Headline)
 		return
 	}
-	survives := ran.hasRecovered(pod) && ran.lostWrites() == 0
+	survives := ran.hasRecovered(pod, run{}) && ran.lostWrites() == 0
 	agrees := slices.ContainsFunc(drill, func(r result) bool { return (r.Verdict == "yes") == survives })
 	t.expect(agrees, "check ends with %s, but run says %q", ending{results: drill}, ran.Outcome.Headline)
 	isMeasured := len(drill.worst().Services) > 0 && !slices.Contains(drill.worst().NotSimulated, "outage")

@@ -234,6 +234,12 @@ func (r replay) file(length float64) string {
 
 func (r replay) run(length float64) run { return askAgain[run](r.trial, "run", r.file(length)) }
 
+func (r replay) unfixed() replay { return replay{r.trial, r.scenario, r.from, nil} }
+
+func (r replay) recovers(pod string, within float64) bool {
+	return r.run(within).hasRecovered(pod, r.unfixed().run(0))
+}
+
 func (r replay) diagnose() diagnosis {
 	return askAgain[diagnosis](r.trial, "why", r.file(settleSeconds), "--at="+seconds(r.from+settleSeconds))
 }
@@ -244,20 +250,19 @@ func (r replay) expectEffect(entry stuck, remark string) {
 	if ready := readyLater.FindStringSubmatch(remark); ready != nil && entry.Object == "Pod "+ready[1] {
 		stated, _ := parseSeconds(ready[2])
 		length = tolerated(stated)
-		r.expect(r.run(length).hasRecovered(ready[1]), "%s, but the pod is not Ready after %.0f s", claim, length)
+		r.expect(r.recovers(ready[1], length), "%s, but the pod is not Ready after %.0f s", claim, length)
 	} else {
 		state, _ := r.diagnose().stuckForever(entry.Object)
 		r.expect(state != entry.State, "%s, but %s stays in the state %q", claim, entry.Object, state)
 	}
 	admitsLoss := warnsOfLoss.MatchString(remark) || mentions(remark, "lost")
 	if lost := r.run(length).lostWrites(); lost > 0 && (!admitsLoss || strings.Contains(remark, "nothing lost")) {
-		unfixed := replay{r.trial, r.scenario, r.from, nil}
-		r.expect(lost <= unfixed.run(length).lostWrites(), "%s, but %d writes are lost", claim, lost)
+		r.expect(lost <= r.unfixed().run(length).lostWrites(), "%s, but %d writes are lost", claim, lost)
 	}
 	if next := followUp.FindStringSubmatch(remark); next != nil {
 		first := continued(r.scenario, r.from, length, r.fix)
 		second := replay{r.trial, first, r.from + length, kubectlCommands(next[2])}
-		r.expect(second.run(settleSeconds).hasRecovered(next[1]), "%s, but the second command does not help", claim)
+		r.expect(second.recovers(next[1], settleSeconds), "%s, but the second command does not help", claim)
 	}
 }
 
@@ -265,7 +270,11 @@ func (r replay) expectNoEffect(entry stuck, outcome string) {
 	unhelped := len(r.diagnose()) > 0 // the problem may have moved to another object, as from a PVC to its pod
 	if pod, is := strings.CutPrefix(entry.Object, "Pod "); is && unhelped {
 		_, isStuck := r.diagnose().stuckForever(entry.Object)
-		unhelped = isStuck || !r.run(settleSeconds).hasRecovered(pod)
+		hasMoved := slices.ContainsFunc(r.diagnose(), func(other stuck) bool {
+			_, wasStuck := r.unfixed().diagnose().stuckForever(other.Object)
+			return other.Forever && !wasStuck
+		})
+		unhelped = isStuck || hasMoved || !r.recovers(pod, settleSeconds)
 	}
 	r.expect(unhelped, "sim says that %q does not help %s (%s), but it does", r.fix, entry.Object, outcome)
 }
@@ -276,8 +285,8 @@ var factKinds = map[string]string{
 	"no-majority": "no-quorum", "no-primary": "no-primary", "short": "pending",
 }
 
-// passesAnyway are the facts that any failure may cause for a moment, while a pod moves or a primary is elected.
-var passesAnyway = map[string]bool{"blocked": true, "pending": true, "no-primary": true}
+// mayBeBrief has the facts that any failure may cause for a moment, while a pod moves or a primary is elected.
+var mayBeBrief = map[string]bool{"blocked": true, "pending": true, "no-primary": true}
 
 // clusterFixesWork gives sim what-if the commands that sim check --from prints, and then the failure that they fix.
 func clusterFixesWork(t *trial) {
@@ -300,7 +309,8 @@ func clusterFixesWork(t *trial) {
 		t.expect(known, "the test cannot read %q: extend factKinds", c.Effect)
 		var left []string
 		for _, fact := range t.whatIf(append(commands, c.whatIfCommand())...).Facts {
-			sameHarm := fact.Kind == kind && (fact.Lasts || !passesAnyway[kind]) && fact.isAbout(c.Cause.Of)
+			isBrief := mayBeBrief[kind] && !fact.Lasts && (c.Lasts || tolerated(fact.ForSeconds) < c.Seconds)
+			sameHarm := fact.Kind == kind && !isBrief && fact.isAbout(c.Cause.Of)
 			if sameHarm || fact.Kind == "fails" {
 				left = append(left, fact.Text)
 			}

@@ -65,8 +65,12 @@ func passCoversAllData(t *trial) {
 	text := t.text(t.checkArgs(t.input.path)...)
 	t.need(firstWord(text) != "FAIL", "the input fails anyway")
 	passes, covered := firstWord(text) == "PASS", firstParagraph(text)
-	if admitsGap.MatchString(covered) {
-		covered = text // the names may follow
+	if admitsGap.MatchString(covered) { // the names may follow, in a list of their own
+		for paragraph := range strings.SplitSeq(text, "\n\n") {
+			if admitsGap.MatchString(paragraph) {
+				covered += paragraph
+			}
+		}
 	}
 	if passes {
 		for _, w := range t.checkAgain(t.input.path).Workloads {
