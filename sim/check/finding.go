@@ -130,6 +130,9 @@ func (c *Card) consequences() (all []Finding, told []*Advice) {
 		if a := c.blame(&f, s, likely[s]); a != nil {
 			f.Rule, f.Where, f.must, f.slight, told = a.Rule, a.spot(), a.open(), false, append(told, a)
 			told = append(told, c.joinFellows(&f, s)...)
+			if s.Drill == starting.ID && f.Cause != "" && s.Cause.Why != "" && strings.HasPrefix(a.What, s.Cause.Why) {
+				f.aside = true // both come from the same rule
+			}
 		}
 		switch {
 		case s.losses != nil:
