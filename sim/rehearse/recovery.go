@@ -73,7 +73,8 @@ func (r *Report) noteDown(rec *sim.Recording, run *measure.Run, disaster time.Du
 		namespace, name := trace.SplitName(set.Set)
 		before := home.Frames[measure.FrameAt(home, disaster-1)].Store
 		was, existed := store.Get[*appsv1.StatefulSet](before, namespace, name)
-		if existed && was.Status.ReadyReplicas > 0 && !rec.Powerless(set.Cluster, rec.Virtual) {
+		wasDown := existed && was.Status.ReadyReplicas == 0
+		if !wasDown && !rec.Powerless(set.Cluster, rec.Virtual) {
 			r.Down = append(r.Down, set.String())
 		}
 	}
