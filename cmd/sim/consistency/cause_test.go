@@ -75,12 +75,22 @@ func stepIsCause(t *trial) {
 			continue
 		}
 		shorter := s.clone()
-		shorter["steps"] = s.list("steps")[:index]
+		for _, step := range shorter.items("steps")[index:] {
+			disable(step)
+		}
 		shorterFile := t.write(fmt.Sprintf("without-%d.yaml", index+1), shorter.String())
 		without := askAgain[diagnosis](t, "why", shorterFile, at)
 		state, _ := without.stuckForever(entry.Object)
 		t.expect(state != entry.State, "sim blames %s, but %s is %q without it too", entry.Because, entry.Object, state)
 	}
+}
+
+// disable keeps a step from beginning. Deleting it could leave a variable unused, or a client without its Service.
+func disable(step object) {
+	for _, key := range []string{"at", "follows", "after", "every", "until"} {
+		delete(step, key)
+	}
+	step["when"], step["optional"] = "size(pods) < 0", true
 }
 
 // bystanderIsNotBlamed adds an object that nothing uses, and that is stuck from the start.

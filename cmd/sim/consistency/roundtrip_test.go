@@ -1,8 +1,10 @@
 package consistency
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -61,10 +63,9 @@ func (e ending) keeps(promise string) (kept, known bool) {
 		return survived, true
 	case "no acknowledged write is lost":
 		return survived && !e.loseData(), true
-	case "fewer writes are lost", "it comes back, but loses acknowledged writes",
-		"the database loses acknowledged writes":
+	case "fewer writes are lost", "it comes back, but loses acknowledged writes":
 		return (survived || e.worst().Verdict == "data lost") && !e.losesAll, true
-	case "it comes back, but loses all its data", "the database loses all its data":
+	case "it comes back, but loses all its data":
 		return e.worst().Verdict == "data lost" && e.losesAll, true
 	case "the drill then fails for another reason":
 		return !survived, true
@@ -118,7 +119,28 @@ func eachFix(t *trial, judge func(f finding, promise string, before, after repor
 }
 
 // lossIn matches the loss that a warning states, and its drills.
-var lossIn = regexp.MustCompile(`(loses all its data|loses acknowledged writes) in (.*?)(?:, and |$)`)
+var lossIn = regexp.MustCompile(`(loses all its data|loses acknowledged writes) in (.*?)(?:, and |\.|$)`)
+
+// statedLosses returns what a sentence says that each drill loses.
+func statedLosses(tried string) map[string]string {
+	losses := map[string]string{}
+	for _, loss := range lossIn.FindAllStringSubmatch(tried, -1) {
+		for _, drill := range strings.Fields(strings.NewReplacer(",", "", " and ", " ").Replace(loss[2])) {
+			losses[drill] = loss[1]
+		}
+	}
+	return losses
+}
+
+// loses reports whether a drill has a stated loss. The report gives the extent only if the database comes back.
+func (e ending) loses(stated string) bool {
+	statesExtent := e.worst().Verdict == "data lost"
+	return e.loseData() && (!statesExtent || e.losesAll == (stated == "loses all its data"))
+}
+
+func (e ending) isBetterThan(other ending) bool {
+	return cmp.Or(cmp.Compare(e.worst().rank(), other.worst().rank()), cmp.Compare(e.outage(), other.outage())) < 0
+}
 
 var warnsOfLoss = regexp.MustCompile(`loses|are lost|starts empty|DANGER`)
 
@@ -131,23 +153,17 @@ func (t *trial) addLossDrills() {
 func printedFixesWork(t *trial) {
 	t.addLossDrills()
 	eachFix(t, func(f finding, promise string, before, after report) {
-		promises := map[string]string{}
-		for _, loss := range lossIn.FindAllStringSubmatch(promise, -1) {
-			for _, drill := range strings.Fields(strings.NewReplacer(",", "", " and ", " ").Replace(loss[2])) {
-				promises[drill] = loss[1]
-				t.expect(after.Results.of(drill).loseData() || !after.Results.of(drill).worst().survived(),
-					"sim says %q, but %s is then survived", f.Tried, drill)
-			}
+		losses := statedLosses(f.Tried)
+		for _, drill := range slices.Sorted(maps.Keys(losses)) {
+			end := after.ending(drill, f)
+			t.expect(end.loses(losses[drill]), "sim says %q, but %s then ends with %s", f.Tried, drill, end)
 		}
 		for _, drill := range f.Drills {
-			if len(promises) > 0 && promises[drill] == "" {
-				continue // the warning states no result for it
-			}
-			end, promise := after.ending(drill, f), promise
-			if promises[drill] != "" {
-				promise = "the database " + promises[drill]
-			}
+			end, was := after.ending(drill, f), before.ending(drill, f)
 			kept, known := end.keeps(promise)
+			if onlyWarns := lossIn.MatchString(promise); onlyWarns {
+				kept, known = losses[drill] != "" || end.isBetterThan(was), true
+			}
 			if !known {
 				t.expect(false, "the test cannot read %q: extend keeps", promise)
 				return
@@ -156,8 +172,7 @@ func printedFixesWork(t *trial) {
 		}
 		// A warning excuses a loss only in the drills that it is about.
 		unwarned := slices.DeleteFunc(slices.Clone(before.Results), func(r result) bool {
-			isNamed := slices.Contains(f.Drills, r.Drill) || mentions(f.Tried, r.Drill)
-			return isNamed && warnsOfLoss.MatchString(f.Tried)
+			return losses[r.Drill] != "" || slices.Contains(f.Drills, r.Drill) && warnsOfLoss.MatchString(promise)
 		})
 		t.expectNoNewLoss(fmt.Sprintf("the fix with %q", f.Tried), unwarned, after.Results)
 	})
@@ -272,12 +287,15 @@ func (r replay) expectNoEffect(entry stuck, outcome string) {
 		_, isStuck := r.diagnose().stuckForever(entry.Object)
 		hasMoved := slices.ContainsFunc(r.diagnose(), func(other stuck) bool {
 			_, wasStuck := r.unfixed().diagnose().stuckForever(other.Object)
-			return other.Forever && !wasStuck
+			return other.Forever && !wasStuck && ownerOf(other.Object) == ownerOf(entry.Object)
 		})
 		unhelped = isStuck || hasMoved || !r.recovers(pod, settleSeconds)
 	}
 	r.expect(unhelped, "sim says that %q does not help %s (%s), but it does", r.fix, entry.Object, outcome)
 }
+
+// ownerOf returns a pod's name without its ordinal or its generated suffix.
+func ownerOf(pod string) string { return pod[:strings.LastIndex(pod, "-")+1] }
 
 // factKinds translates the effects of sim check --from into the facts of sim what-if.
 var factKinds = map[string]string{
