@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios"
 	"statefulsim/sim"
 	"statefulsim/sim/why"
 	"statefulsim/sim/why/cure"
@@ -71,4 +72,13 @@ func TestCausesAndCures(t *testing.T) {
 			require.NotContains(t, answer, "both are needed")
 		})
 	}
+}
+
+func TestSnapshotOfADeletedPVCBlamesTheDeletion(t *testing.T) {
+	const file = "../../scenarios/snapshot-of-a-claim-in-deletion.yaml"
+	runs, err := scenarios.Load(file, scenarios.Choice{Variants: []string{"bug"}})
+	require.NoError(t, err)
+	answer := answered(t, play(t, runs[0]), "shop-0")
+	require.Contains(t, answer, "because of the step delete")
+	require.NotContains(t, answer, "because of the step backup")
 }

@@ -14,6 +14,7 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
+	"statefulsim/sim/record"
 	"statefulsim/sim/trace"
 	"statefulsim/sim/why/internal/stuck"
 )
@@ -52,6 +53,10 @@ func unready(s *Snapshot, snap *snapshotv1.VolumeSnapshot, f *Finding) bool {
 		f.Source = "kubernetes-csi/external-snapshotter pkg/common-controller/snapshot_controller.go:updateSnapshotErrorStatusWithEvent"
 		f.Rule = "The snapshot " + snap.Name + " is not ready. Its controller fails on every retry."
 		f.Cure = []Cure{stuck.Manual("fix the cause that the snapshot's status reports")}
+		if deleted := sourceDeletion(s, snap); deleted != nil {
+			f.Rule += " Its PVC was deleted at " + s.Instant(deleted.At) + ", before the snapshot was taken."
+			f.From, f.Accused = append(f.From, deleted.Seq), deleted.Seq
+		}
 	}
 	if snap.Status.CreationTime == nil {
 		for i := range f.Cure {
@@ -59,6 +64,20 @@ func unready(s *Snapshot, snap *snapshotv1.VolumeSnapshot, f *Finding) bool {
 		}
 	}
 	return true
+}
+
+// sourceDeletion returns the deletion of the PVC of a snapshot that was never taken. It returns nil if a usable PVC has
+// that name.
+func sourceDeletion(s *Snapshot, snap *snapshotv1.VolumeSnapshot) *record.Event {
+	name := snap.Spec.Source.PersistentVolumeClaimName
+	if name == nil || snap.Status.BoundVolumeSnapshotContentName != nil {
+		return nil
+	}
+	pvc, exists := store.Get[*corev1.PersistentVolumeClaim](s.View, snap.Namespace, *name)
+	if exists && pvc.DeletionTimestamp == nil && pvc.Status.Phase == corev1.ClaimBound {
+		return nil
+	}
+	return s.LastAbout("PersistentVolumeClaim", trace.Name(snap.Namespace, *name), trace.VerbDelete, "")
 }
 
 // driverOf is the driver of the volume that a snapshot is taken of.
