@@ -8,7 +8,6 @@ import (
 	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/alerts"
-	"statefulsim/sim/check"
 	"statefulsim/sim/explore"
 )
 
@@ -27,8 +26,8 @@ type Verdict struct {
 	Drills []string       // how the drills of the task ended, as lines; nil if it has none, or if they were not all survived
 	Found  string         // the scenario of random faults that broke the solution; "" if there is none
 
-	seed  uint64                                      // of the run that failed
-	drill func(context.Context) (check.Replay, error) // writes the first drill that was not survived as a scenario; nil if there is none
+	seed  uint64   // of the run that failed
+	drill replayer // writes the first drill that was not survived as a scenario; nil if there is none
 
 	met []string // the goals that the deciding run was seen to meet; none if a search or a drill decided
 
@@ -154,3 +153,6 @@ func (v *Verdict) search(ctx context.Context, task *lang.Task, solution *scenari
 	}
 	return err
 }
+
+// replayer writes a run as a scenario. It returns no type of package check, which the slim build lacks.
+type replayer func(context.Context) (scenario string, seed uint64, err error)

@@ -70,13 +70,14 @@ func (v *Verdict) survive(ctx context.Context, solution *scenarios.Scenario, pro
 }
 
 // firstBroken returns what writes the first drill that was not survived as a scenario, or nil if all were.
-func firstBroken(b *check.Suite, card *check.Card) func(context.Context) (check.Replay, error) {
+func firstBroken(b *check.Suite, card *check.Card) replayer {
 	at := slices.IndexFunc(card.Results, func(r check.Result) bool { return !r.Survived() })
 	if at < 0 {
 		return nil
 	}
-	return func(ctx context.Context) (check.Replay, error) {
-		return b.Replay(ctx, card.Results[at].Drill, words.Printable(card.Results[at].Target))
+	return func(ctx context.Context) (string, uint64, error) {
+		replay, err := b.Replay(ctx, card.Results[at].Drill, words.Printable(card.Results[at].Target))
+		return replay.Text, replay.Seed, err
 	}
 }
 

@@ -141,8 +141,7 @@ func (j *Judgement) Replay(ctx context.Context) (scenario string, seed uint64, e
 	case j.Found != "":
 		return j.Found, j.seed, nil
 	case j.drill != nil:
-		replay, err := j.drill(ctx)
-		return replay.Text, replay.Seed, err
+		return j.drill(ctx)
 	}
 	var b strings.Builder
 	err = printer.WriteExactly(&b, j.Solution)
