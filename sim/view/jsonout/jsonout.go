@@ -3,6 +3,7 @@
 package jsonout
 
 import (
+	"encoding"
 	"encoding/json"
 	"io"
 	"reflect"
@@ -32,12 +33,16 @@ func filled(v any) any {
 	return v
 }
 
-var marshaler = reflect.TypeFor[json.Marshaler]()
+// writesItself reports whether encoding/json leaves a type to its own method. To that method, nil may have a meaning.
+func writesItself(t reflect.Type) bool {
+	p := reflect.PointerTo(t)
+	return p.Implements(reflect.TypeFor[json.Marshaler]()) || p.Implements(reflect.TypeFor[encoding.TextMarshaler]())
+}
 
 // fill replaces the nil lists in v. It first copies whatever v points to, since others may be reading that.
 func fill(v reflect.Value) {
 	t := v.Type()
-	if reflect.PointerTo(t).Implements(marshaler) { // it writes itself
+	if writesItself(t) {
 		return
 	}
 	switch t.Kind() {

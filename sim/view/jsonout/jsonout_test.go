@@ -2,6 +2,7 @@ package jsonout
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -43,6 +44,16 @@ func TestNoListIsNull(t *testing.T) {
 	after, err := json.Marshal(v)
 	require.NoError(t, err)
 	require.Equal(t, before, after, "the value itself is not changed")
+}
+
+type worded struct{ List []int }
+
+func (w worded) MarshalText() ([]byte, error) { return fmt.Appendf(nil, "%#v", w.List), nil }
+
+func TestTextIsMadeFromTheOriginal(t *testing.T) {
+	text, err := Marshal([]worded{{}})
+	require.NoError(t, err)
+	require.Equal(t, `["[]int(nil)"]`, string(text))
 }
 
 func TestForms(t *testing.T) {
