@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"statefulsim/controller/lazy"
 	"statefulsim/scenarios/redact/secret"
 	"statefulsim/scenarios/software/shell"
 )
@@ -74,22 +73,32 @@ func (w *walker) find(text string) secret.Found {
 	return secret.Find(text, w.variables)
 }
 
-// leadingName matches the variable of an assignment, or the first directory of a path.
-var leadingName = lazy.Regexp(`^([\w.-]{2,})\+?=|^[.~]*/([\w.-]+)/`)
+// shellSyntax has the characters at which a shell may divide a password.
+const shellSyntax = ";&|<>()`"
+
+// noteUndivided notes that a text stands somewhere as one value. Where a script divides it, no part is a command.
+func (w *walker) noteUndivided(text string) {
+	if strings.ContainsAny(text, shellSyntax) && !secret.HasStandIn(text) && !w.undivided[text] {
+		w.undivided[text], w.outOfDate = true, w.outOfDate || w.hasDecided && w.passwords[text]
+	}
+}
 
 // adjoining handles a word that may be the rest of a password, or a command. A program, a file or a variable that
 // nothing else names is as unknown to a run as its stand-in.
-func (w *walker) adjoining(word string) string {
+func (w *walker) adjoining(word string, s secret.Span) string {
 	w.reserve(word)
 	if w.pass != replacing {
 		return word
 	}
-	if m := leadingName.FindStringSubmatch(word); m != nil && w.known(m[1]+m[2]) {
-		return w.clear(word)
+	if !s.MayBeCode || w.undivided[s.Whole] {
+		assigns := func(r rune) bool { return r == '=' }
+		return mapFields(word, assigns, func(part string, _, _ int) string { return w.standIn(part) })
 	}
+	variable, _, isAssignment := strings.Cut(word, "=")
+	isSetting := isAssignment && w.known(variable)
 	return mapFields(word, endsTerm, func(term string, _, _ int) string {
 		name := strings.TrimLeft(term, "-")
-		if w.known(term) || w.known(name) {
+		if w.known(term) || w.known(name) || isSetting && quantity.MatchString(term) {
 			return term
 		}
 		return strings.TrimSuffix(term, name) + w.standIn(name)

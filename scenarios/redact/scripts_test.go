@@ -2,6 +2,7 @@ package redact
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -40,6 +41,9 @@ var deliveries = [][]string{
 	{`{name: START, value: %s}`, `{command: [sh, -c, 'eval "$START"']}`},
 }
 
+// pipedAssignment matches where a command needs a blank before it: in password=a&sync, sync is a part of the password.
+var pipedAssignment = regexp.MustCompile(`(?m)^(\W*(?:password|token)=zq(?:\w|"[^"]*"|[&|>]zq)*[&|])([^&|z])`)
+
 func drawScript(t *rapid.T) string {
 	script := "own_step() { sleep 3; }\n"
 	for range rapid.IntRange(1, 4).Draw(t, "statements") {
@@ -48,7 +52,8 @@ func drawScript(t *rapid.T) string {
 		script += strings.ReplaceAll(rapid.SampledFrom(statements).Draw(t, "statement"), "@", password)
 		script += rapid.SampledFrom([]string{"\n", ";", "; ", "&&", "||", "|", "&"}).Draw(t, "operator")
 	}
-	return strings.ReplaceAll(script+"sleep 1\n", "\n", rapid.SampledFrom([]string{"\n", "\r\n"}).Draw(t, "newline"))
+	script = pipedAssignment.ReplaceAllString(script+"sleep 1\n", "$1 $2")
+	return strings.ReplaceAll(script, "\n", rapid.SampledFrom([]string{"\n", "\r\n"}).Draw(t, "newline"))
 }
 
 // course is what a script does if its programs succeed, without the words that have a password or a stand-in.
@@ -103,6 +108,52 @@ func TestNoPartOfAFoundPasswordShows(t *testing.T) {
 			require.NotContains(t, masked, "zq", script)
 		}
 	})
+}
+
+// A part of a password may be a word that sim knows, a number, an assignment or a path.
+func TestCommonWordsInAPasswordDoNotShow(t *testing.T) {
+	statements := []string{
+		`password=%s`, `psql postgres://u:%s@h/app`, `ssh h mysql -p'%s'`, `watch redis-cli -a '%s' info`,
+		`eval mysql --password="%s"`, `echo password '%s' | sh`,
+	}
+	const tail = `(admin|gzip|77?7|db=zq[a-z]|id=77|/tmp/zq[a-z]|zq[!#,]zq)`
+	rapid.Check(t, func(t *rapid.T) {
+		statement := rapid.SampledFrom(statements).Draw(t, "statement")
+		repeat := rapid.SampledFrom([]string{
+			"", `{name: APP_X, value: '%s'}`, `{args: ["tool -x '%s'"]}`, secretWith("password", "%s"),
+		}).Draw(t, "repeat")
+		operator := `([;&|<>]|&&|\|\|)`
+		if statement == `password=%s` && repeat == "" { // password=a;gzip runs gzip
+			operator = `[&|<>]`
+		}
+		pattern := `zq[a-z]{4}(` + operator + tail + `){0,2}` + operator + `(7|` + tail + `)`
+		password := rapid.StringMatching(pattern).Draw(t, "password")
+		texts := []string{`{args: [sh, -c, ` + source.JSONString(fmt.Sprintf(statement, password)) + `]}`}
+		if repeat != "" {
+			texts = append(texts, fmt.Sprintf(repeat, password))
+		}
+		for _, n := range New().Objects(objects(rapid.Permutation(texts).Draw(t, "order")...)) {
+			shown := StandIn.ReplaceAllString(string(n.AppendJSON(nil)), "*")
+			require.NotRegexp(t, `zq|admin|gzip|7|db|id|tmp|[!#]`, shown)
+		}
+	})
+}
+
+func TestWhatStaysAfterAPassword(t *testing.T) {
+	for script, want := range map[string]string{
+		`password=zqa;db=zqb`:           `password=*;db=*`,
+		`password=zqa;port=5433&&sync`:  `password=*;port=5433&&sync`,
+		`password=zqa&sync`:             `password=*&*`,
+		`token=zqa"b;c"&admin`:          `token=*"*"&*`,
+		`password=zqa>&2`:               `password=*>&2`,
+		`password="zqa$(cat /tmp/key)"`: `password="*$(cat /tmp/key)"`,
+		`mysqldump -pzqa|gzip>/tmp/zqb`: `mysqldump -p*|gzip>/tmp/*`,
+		`ssh h 'password=zqa;sync'`:     `ssh h 'password=*;sync'`,
+		`ssh h mysql -p'&admin';sync`:   `ssh h mysql -p'*';sync`,
+	} {
+		n := New().Object(parsed(`{args: [sh, -c, ` + source.JSONString(script) + `]}`))
+		assert.Equal(t, want, StandIn.ReplaceAllString(n.Get("args").Items()[2].Text, "*"))
+	}
 }
 
 func TestAPasswordInDataKeepsItsOperators(t *testing.T) {

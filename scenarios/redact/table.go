@@ -30,6 +30,7 @@ type Table struct {
 	names      map[string]bool // the terms by which objects find each other
 	public     map[string]bool // the terms that the manifests have in the clear
 	passwords  map[string]bool // the values that stand where a password does
+	undivided  map[string]bool // the passwords and fields that have the syntax of a shell in them
 	standIns   map[string]int  // by value
 	values     map[int]string  // "" for a stand-in that the manifests had already
 	last       int
@@ -48,7 +49,7 @@ func New() *Table {
 	return &Table{variables: map[string]bool{}, names: map[string]bool{}, public: map[string]bool{}, passwords: map[string]bool{},
 		standIns: map[string]int{}, values: map[int]string{}, texts: map[string]string{}, written: map[string]string{},
 		redacted: map[*source.Node]*source.Node{}, learnt: map[*source.Node]bool{}, grades: map[string]secret.Grade{},
-		scripts: newScripts()}
+		undivided: map[string]bool{}, scripts: newScripts()}
 }
 
 // Learn notes what objects say about secrets, without replacing any. A value is judged by all objects that the table has seen.
@@ -257,8 +258,11 @@ func (w *walker) spans(text string, found secret.Found, rest func(string) string
 	for _, s := range found.Spans {
 		b.WriteString(rest(text[at:s.From]))
 		at = s.To
+		if s.Whole != "" && s.Grade == secret.Password && !secret.HasStandIn(s.Whole) {
+			w.notePassword(s.Whole)
+		}
 		if s.Adjoining {
-			b.WriteString(w.adjoining(text[s.From:s.To]))
+			b.WriteString(w.adjoining(text[s.From:s.To], s))
 		} else if s.Grade == secret.Password {
 			standIn := strings.Replace(w.password(s.Value), " ", blankIn(text[s.From:s.To]), 1)
 			if b.WriteString(standIn); w.pass == replacing && s.From > 0 { // the character before it says which escapes it needs
@@ -303,11 +307,20 @@ func (w *walker) password(value string) string {
 		return w.standIn(value) + " " + w.standIn(value)
 	case w.pass == replacing:
 		return w.standIn(value)
-	case !isStandIn(value) && !w.passwords[value]:
-		w.passwords[value], w.outOfDate = true, w.outOfDate || w.hasDecided && w.public[value] && w.isDistinct(value)
+	case !isStandIn(value):
+		w.noteUndivided(value)
+		w.notePassword(value)
 	}
 	w.reserve(value)
 	return value
+}
+
+// notePassword notes a value that is to be replaced wherever it is repeated.
+func (w *walker) notePassword(value string) {
+	if !w.passwords[value] {
+		w.passwords[value] = true
+		w.outOfDate = w.outOfDate || w.hasDecided && w.public[value] && w.isDistinct(value)
+	}
 }
 
 // isDistinct reports whether a word is a password wherever it stands. People give a test server its own name as the password: where that
@@ -332,6 +345,9 @@ func (w *walker) reserve(text string) {
 	}
 }
 
+// fieldEnds has the ways to split a text in search of a password, which may have punctuation of its own.
+var fieldEnds = []string{" \t\r\n\x00", " \t\r\n\x00\"'", " \t\r\n\x00\"'=:@,;/()<>"}
+
 // clear handles a text that is not confidential, but may repeat a password.
 func (w *walker) clear(text string) string {
 	if w.pass == findingValues {
@@ -342,10 +358,17 @@ func (w *walker) clear(text string) string {
 			}
 		}
 	}
+	if w.pass == findingValues && strings.ContainsAny(text, shellSyntax) {
+		for _, ends := range fieldEnds {
+			for field := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(ends, r) }) {
+				w.noteUndivided(field)
+			}
+		}
+	}
 	if w.pass != replacing || len(w.passwords) == 0 {
 		return text
 	}
-	for _, ends := range []string{" \t\r\n\x00", " \t\r\n\x00\"'=:@,;/()<>"} { // a password may have punctuation of its own
+	for _, ends := range fieldEnds {
 		text = mapFields(text, func(r rune) bool { return strings.ContainsRune(ends, r) }, func(field string, _, _ int) string {
 			if w.isDistinct(field) {
 				return w.standIn(field)

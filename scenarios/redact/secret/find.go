@@ -19,8 +19,12 @@ type Span struct {
 	Grade    Grade
 	Value    string // without the escapes of the place where it stands
 
-	// Adjoining means that only an operator of the shell separates it from a value, so it may as well be a command.
+	// Adjoining means that only an operator of the shell separates it from a value.
 	Adjoining bool
+	// MayBeCode means that the author may have meant an adjoining word as a part of a command.
+	MayBeCode bool
+	// Whole is the value of which this is a part, if a script's syntax divides that value.
+	Whole string
 }
 
 // Found is what a text has.
@@ -354,7 +358,7 @@ func (f *finder) literal(from, to int, grade Grade, plain func(string) string) {
 	if at := reference.FindStringIndex(text); at != nil {
 		text = text[:at[0]]
 		if grade == Password && !strings.Contains(text, "/") {
-			f.addAdjoining(from+at[1], from+at[1]+indexOrEnd(f.text[from+at[1]:to], blank), grade)
+			f.addAfterReference(from+at[1], to)
 		}
 	}
 	if grade == Password && location.MatchString(text) {

@@ -42,6 +42,8 @@ func TestFind(t *testing.T) {
 		`git clone https://«a1»@git.example/a ssh://git@git.example/b`,
 		`Server=db;Pwd=«a1»;Database=app`,
 		`root:«a1»@tcp(db:3306)/app`,
+		`echo password=«a1»${X}@dbhost:5432`,
+		`Pwd=«a1»${X}‹b›;Server=dbhost`,
 		`host=db password=«a1» user=app`,
 		`PGPASSWORD=${PGPASSWORD:-«a1»} psql`,
 		`echo "*:*:*:app:«a1»" > ~/.pgpass`,

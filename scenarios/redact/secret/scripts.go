@@ -46,16 +46,44 @@ func (f *finder) literalsFrom(at int) []shell.Literal {
 func (f *finder) add(from, to int, grade Grade, plain func(string) string) {
 	literals := f.literalsFrom(from)
 	inLiteral := len(literals) > 0 && literals[0].From <= from
+	isWholeScript := len(literals) > 0 && literals[0].Script == from // as in: ssh host mysql -p'a&b'
+	atOperator := !inLiteral && strings.IndexByte(operators, f.text[from]) >= 0
 	switch {
-	case inLiteral && literals[0].Quoting == shell.Unparsed:
+	case isWholeScript || inLiteral && literals[0].Quoting == shell.Unparsed:
 		f.span(from, to, grade, plain(f.text[from:to]))
 		f.addAdjoining(to, f.endOfData(to, len(f.text)), grade)
-	case inLiteral || strings.IndexByte(operators, f.text[from]) < 0:
+	case atOperator && (from == 0 || f.text[from-1] <= ' '): // fetch_token >file
+	case atOperator && strings.IndexByte(`"'`, f.text[from-1]) >= 0: // echo "password="|tee
+		f.addAdjoining(from, f.endOfAttached(from), grade)
+	default:
+		first := len(f.Spans)
 		end := f.addLiterals(literals, from, to, grade, plain)
 		f.addAdjoining(end, max(to, f.endOfAttached(end)), grade)
-	case from > 0 && f.text[from-1] > ' ': // unlike in: fetch_token >file
-		f.addAdjoining(from, f.endOfAttached(from), grade)
+		f.markParts(f.Spans[first:], from, to, plain(f.text[from:to]))
 	}
+}
+
+// beforeCode matches the syntax that has a purpose in or after an assignment. Nobody means to redirect an assignment,
+// to pipe it or to run it in the background.
+var beforeCode = lazy.Regexp("[;()`]|&&|\\|\\|")
+
+// markParts marks the spans into which a script's syntax divides the value between two positions.
+func (f *finder) markParts(spans []Span, from, to int, whole string) {
+	inURL := strings.HasPrefix(f.text[to:], "@") && !strings.Contains(whole, "$(")
+	inCode := false
+	for i, s := range spans {
+		inCode = inCode || !inURL && beforeCode.MatchString(f.text[from:s.From])
+		if s.From < to && s.Value != whole {
+			spans[i].Whole, spans[i].MayBeCode = whole, s.MayBeCode && inCode
+		}
+		from = s.To
+	}
+}
+
+// addAfterReference adds the rest of a password such as a${X}b, up to a host or the next field.
+func (f *finder) addAfterReference(from, to int) {
+	to = from + indexOrEnd(f.text[from:to], blank+"@,")
+	f.addAdjoining(from, f.endOfData(from+indexOrEnd(f.text[from:to], operators), to), Password)
 }
 
 // looseWord matches a reference, an escape such as \n, or a word between operators and quotes.
@@ -65,12 +93,19 @@ var looseWord = lazy.Regexp(reference.String() + "|\\\\n|([^;&|<>()\\s\\x00\"'`$
 func (f *finder) addAdjoining(from, to int, grade Grade) {
 	for _, m := range looseWord.FindAllStringSubmatchIndex(f.text[from:to], -1) {
 		word := f.text[from+m[0] : from+m[1]]
-		isDescriptor := len(word) == 1 && isDigit(word[0])
+		isDescriptor := len(word) == 1 && isDigit(word[0]) && f.inRedirection(from+m[0])
 		if m[2] >= 0 && !isDescriptor && !syntax.IsKeyword(word) {
-			s := Span{From: from + m[0], To: from + m[1], Grade: grade, Value: word, Adjoining: true}
+			s := Span{From: from + m[0], To: from + m[1], Grade: grade, Value: word, Adjoining: true, MayBeCode: true}
 			f.Spans = append(f.Spans, s)
 		}
 	}
+}
+
+// inRedirection reports whether the character at a position stands where a digit of 2>&1 does.
+func (f *finder) inRedirection(at int) bool {
+	before, after := f.text[:at], f.text[at+1:]
+	return strings.HasSuffix(before, ">&") || strings.HasSuffix(before, "<&") ||
+		strings.HasPrefix(after, ">") || strings.HasPrefix(after, "<")
 }
 
 // longestTail keeps a text without blanks from being read again for each value.

@@ -28,6 +28,7 @@ type Literal struct {
 	From, To int // in bytes
 	Word     int // where its word begins
 	Quoting  Quoting
+	Script   int // where the innermost script around it begins
 }
 
 // Literals returns those of a script, in order. A text that the script runs, such as that of sh -c, is a script too.
@@ -49,7 +50,7 @@ func literals(written, escaped string, depth int) []Literal {
 	l := layout{text: string(text), depth: depth, code: map[*syntax.Word]bool{}}
 	all := l.literals()
 	for i, one := range all {
-		all[i] = Literal{offsets[one.From], offsets[one.To], offsets[one.Word], one.Quoting}
+		all[i] = Literal{offsets[one.From], offsets[one.To], offsets[one.Word], one.Quoting, offsets[one.Script]}
 	}
 	return all
 }
@@ -196,12 +197,12 @@ func (l *layout) parts(w *syntax.Word, parts []syntax.WordPart, quoting Quoting)
 		inside := min(from+strings.IndexAny(l.text[from:to], `"'`)+1, to-1)
 		switch p := part.(type) {
 		case *syntax.Lit:
-			l.add(Literal{from, to, word, quoting})
+			l.add(Literal{From: from, To: to, Word: word, Quoting: quoting})
 		case *syntax.SglQuoted:
 			if isCode {
 				l.nested(inside, to-1, "")
 			} else {
-				l.add(Literal{inside, to - 1, word, SingleQuoted})
+				l.add(Literal{From: inside, To: to - 1, Word: word, Quoting: SingleQuoted})
 			}
 		case *syntax.DblQuoted:
 			if isCode {
@@ -211,7 +212,7 @@ func (l *layout) parts(w *syntax.Word, parts []syntax.WordPart, quoting Quoting)
 			}
 		case *syntax.ParamExp:
 			if p.Short {
-				l.add(Literal{from, to, word, quoting})
+				l.add(Literal{From: from, To: to, Word: word, Quoting: quoting})
 			} else {
 				syntax.Walk(p, l.visit)
 			}
@@ -237,5 +238,5 @@ func (l *layout) nested(from, to int, escaped string) {
 
 // Moved returns the literal of a script that begins at an offset in a longer text.
 func (l Literal) Moved(by int) Literal {
-	return Literal{l.From + by, l.To + by, l.Word + by, l.Quoting}
+	return Literal{l.From + by, l.To + by, l.Word + by, l.Quoting, l.Script + by}
 }
