@@ -145,12 +145,13 @@ func TestLogInEmptyDir(t *testing.T) {
 
 // Since 4.0 Kafka has no ZooKeeper, and latest is newer than that.
 func TestKafkaWithoutZooKeeper(t *testing.T) {
+	const required = `{name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://:9092"}, {name: CLUSTER_ID, value: a}`
 	for image, ends := range map[string]bool{"bitnami/kafka:latest": true, "bitnamilegacy/kafka:3.9": false, "apache/kafka:4.1.0": true, "confluentinc/cp-kafka:7.9.0": false, "confluentinc/cp-kafka": true, "wurstmeister/kafka:latest": false} {
 		variable := "KAFKA_ZOOKEEPER_CONNECT"
 		if strings.Contains(image, "bitnami") {
 			variable = "KAFKA_CFG_ZOOKEEPER_CONNECT"
 		}
-		manifest := strings.NewReplacer("CONTAINER", `image: "`+image+`", env: [{name: `+variable+`, value: "zk:2181"}]`, "DISK", "/var/lib/kafka/data", "SCRATCH", "/tmp").Replace(halfKept)
+		manifest := strings.NewReplacer("CONTAINER", `image: "`+image+`", env: [{name: `+variable+`, value: "zk:2181"}, `+required+`]`, "DISK", "/var/lib/kafka/data", "SCRATCH", "/tmp").Replace(halfKept)
 		a := found(t, manifest, "does-not-start")
 		require.Equal(t, ends, a != nil, image)
 		if ends {

@@ -153,7 +153,7 @@ apiVersion: policy/v1`, "spec"},
 		{"partition-ignored", "", "image: example.com/db:17.2", "image: rabbitmq:3.13\n          env: [{name: RABBITMQ_USE_LONGNAME, value: 'true'}]\n" +
 			"          command: [sh, -c, 'echo cluster_formation.dns.hostname = db >/etc/rabbitmq/rabbitmq.conf; exec rabbitmq-server']", container},
 		{"never-initiated", "", "image: example.com/db:17.2", "image: mongo:7\n          args: [--replSet, rs]", container + ".args"},
-		{"probe-program", "", "image: example.com/db:17.2", "image: nats:2.10-alpine\n          lifecycle: {preStop: {exec: {command: [sh, -c, '/nats-server -sl=ldm=/run/nats.pid && true']}}}", container + ".lifecycle.preStop.exec.command"},
+		{"probe-program", "", "image: example.com/db:17.2", "image: nats:2.10-alpine\n          args: [--pid, /run/nats.pid]\n          lifecycle: {preStop: {exec: {command: [sh, -c, '/nats-server -sl=ldm=/run/nats.pid && true']}}}", container + ".lifecycle.preStop.exec.command"},
 		{"no-failover", "", "image: example.com/db:17.2", "image: postgres:17\n          args: [-c, \"primary_conninfo=host=db-0.db\"]", "spec.replicas"},
 		{"one-slot", "", "image: example.com/db:17.2", "image: postgres:17\n          args: [-c, \"primary_conninfo=host=db-0.db\", -c, primary_slot_name=standby]", container},
 		{"standbys-serve", "", "kind: StatefulSet", "kind: StatefulSet", "spec.selector"},
@@ -361,7 +361,7 @@ func TestRulesKeepQuiet(t *testing.T) {
 		{"stop-pauses", "raft", "ports: [{containerPort: 5432}]", "lifecycle: {preStop: {exec: {command: [sh, -c, 'while running; do sleep 60; done']}}}"},
 		{"stop-pauses", "raft", "ports: [{containerPort: 5432}]", "lifecycle: {preStop: {exec: {command: [sleep, '10']}}}"},
 		{"never-purged", "", "image: example.com/db:17.2", "image: zookeeper:3.9\n          env: [{name: ZOO_AUTOPURGE_PURGEINTERVAL, value: '1'}]"},
-		{"probe-program", "", "image: example.com/db:17.2", "image: nats:2.10-alpine\n          lifecycle: {preStop: {exec: {command: [nats-server, -sl=ldm=/run/nats.pid]}}}"},
+		{"probe-program", "", "image: example.com/db:17.2", "image: nats:2.10-alpine\n          args: [--pid, /run/nats.pid]\n          lifecycle: {preStop: {exec: {command: [nats-server, -sl=ldm=/run/nats.pid]}}}"},
 		{"one-slot", "", "image: example.com/db:17.2", "image: postgres:17\n          args: [-c, \"primary_conninfo=host=db-0.db\", -c, primary_slot_name=$(SLOT)]\n" +
 			"          env: [{name: SLOT, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"},
 		{"one-replica", "", "replicas: 3\n", "replicas: 1\n"},

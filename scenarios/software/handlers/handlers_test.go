@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/scenarios/software/handlers"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -64,5 +65,27 @@ func TestHooks(t *testing.T) {
 		pod, _ := podWith(script)
 		got := handlers.ReadHook(pod, "", mounted)
 		assert.Equal(t, want, got, script)
+	}
+}
+
+func TestHookWithAProgramThatTheImageLacks(t *testing.T) {
+	fails, sleeps := handlers.Hook{Fails: true}, handlers.Hook{Takes: 4 * time.Second}
+	for _, c := range []struct {
+		image, start, shell, script string
+		want                        handlers.Hook
+	}{
+		{"redis:7-alpine", "serve", "/bin/bash", "sleep 4", fails},
+		{"redis:7-alpine", "apk add bash; serve", "/bin/bash", "sleep 4", sleeps},
+		{"redis:7", "serve", "/bin/bash", "sleep 4", sleeps},
+		{"nats:2.10-alpine", "serve", "sh", "/nats-server -sl=ldm && sleep 4", fails},
+		{"nats:2.10-alpine", "serve", "sh", "/nats-server -sl=ldm; sleep 4", sleeps},
+		{"nats:2.10-alpine", "serve", "sh", "nats-server -sl=ldm && sleep 4", sleeps},
+		{"mongo:7", "serve", "sh", "mongo --eval 1 && sleep 4", fails},
+		{"mongo:5", "serve", "sh", "mongo --eval 1 && sleep 4", sleeps},
+	} {
+		pod, container := podWith("")
+		container.Image, container.Command = c.image, []string{"sh", "-c", c.start}
+		command := []string{c.shell, "-c", c.script}
+		assert.Equal(t, c.want, handlers.ReadHook(profile.ForHook(pod, "", command), "", command), c)
 	}
 }

@@ -46,7 +46,18 @@ func init() {
 		"fileText":   {"the text of a mounted or written file, or ''", 1, cel.StringType, (*evaluation).fileText},
 		"unreadFiles": {"the mounted files that match one of these patterns, and that neither the server nor a script reads", 1, stringList,
 			(*evaluation).unreadFiles},
+		"startsAsShipped": {"the container has no command or args, and no mount changes these directories", 1,
+			cel.BoolType, (*evaluation).startsAsShipped},
 	})
+}
+
+func (e *evaluation) startsAsShipped(dirs []string) any {
+	for _, m := range e.Container.VolumeMounts {
+		if slices.ContainsFunc(dirs, func(dir string) bool { return Within(dir, m.MountPath) || Within(m.MountPath, dir) }) {
+			return false
+		}
+	}
+	return len(e.Container.Command)+len(e.Container.Args) == 0
 }
 
 func (e *evaluation) siblings([]string) any {

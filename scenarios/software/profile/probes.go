@@ -236,7 +236,7 @@ func (s *Server) Lacks(ways []*settings.Way) *Tool {
 		for i := range s.Profile.Probes.Tools {
 			t := &s.Profile.Probes.Tools[i]
 			if run.Container == s.Container.Name && t.Was != "" && (t.Was == run.Program() || t.Was == run.Words[0]) && s.Holds(t.Gone) &&
-				!slices.ContainsFunc(ways[0].Commands, func(c settings.Command) bool { return Is(&c, "command -v", "which", "type") }) {
+				!looksUp(ways[0]) {
 				return t
 			}
 		}

@@ -2,9 +2,11 @@ package profile
 
 import (
 	_ "embed"
+	"maps"
 	"slices"
 	"sync"
 
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
 	"statefulsim/controller/imageref"
@@ -34,6 +36,51 @@ func Lacks(image string) []string {
 		}
 	}
 	return nil
+}
+
+var absentByImage sync.Map // each run of a check asks again
+
+// absent returns the shells and the tools that an image is known not to have.
+func absent(image string) []string {
+	if known, is := absentByImage.Load(image); is {
+		return known.([]string)
+	}
+	all := slices.Clone(Lacks(image))
+	spec := corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: image}}}
+	alone := &Workload{Replicas: 1, Template: &corev1.PodTemplateSpec{Spec: spec}}
+	if p := Builtin().Recognise(alone, "server"); p != nil {
+		for _, tool := range p.Probes.Tools {
+			if tool.Was != "" && p.Read(alone, "server").Holds(tool.Gone) {
+				all = append(all, tool.Was)
+			}
+		}
+	}
+	absentByImage.Store(image, all)
+	return all
+}
+
+// ForHook returns a pod in which a hook's command does not find the programs that the container's image lacks.
+// It returns the pod as it is if the hook looks its programs up, or if the container installs packages.
+func ForHook(pod *settings.Pod, container string, command []string) *settings.Pod {
+	c := pod.Container(container)
+	if c == nil || len(command) == 0 || absent(c.Image) == nil {
+		return pod
+	}
+	installs := func(run settings.Command) bool { return run.Container == container && run.Is("apk", "apt*") }
+	if slices.ContainsFunc(Distinct(pod.Starts(container)), installs) || looksUp(pod.Runs(container, command)[0]) {
+		return pod
+	}
+	lacking, image := *pod, pod.Images[container]
+	image.Lacks = absent(c.Image)
+	lacking.Images = map[string]settings.Image{}
+	maps.Copy(lacking.Images, pod.Images)
+	lacking.Images[container] = image
+	return &lacking
+}
+
+// looksUp reports whether a script asks which programs there are.
+func looksUp(way *settings.Way) bool {
+	return slices.ContainsFunc(way.Commands, func(c settings.Command) bool { return c.Is("command -v", "which", "type") })
 }
 
 // toolImages are those in which init containers usually prepare files.

@@ -216,7 +216,8 @@ func (s *session) unrunnable(words []string) bool {
 	installs := func(c Command) bool { return c.Container == missing.Container && !c.Builtin && c.Program() == "apk" }
 	_, unread := s.files.Open(s.absolute(missing.Interpreter))
 	ofImage := unread == inImage || !strings.Contains(missing.Interpreter, "/")
-	if !slices.Contains(lacks, path.Base(missing.Interpreter)) || !ofImage || slices.ContainsFunc(s.way.Commands, installs) {
+	lacked := slices.Contains(lacks, missing.Interpreter) || slices.Contains(lacks, path.Base(missing.Interpreter))
+	if !lacked || !ofImage || slices.ContainsFunc(s.way.Commands, installs) {
 		return false
 	}
 	if s.ended(notFound); !s.tested {

@@ -46,7 +46,7 @@ type Image struct {
 	Bare    bool              `yaml:"bare"`    // it ships no config files, so an optional one is there only if the pod mounts it
 	Shell   string            `yaml:"shell"`   // the first argument with which its entrypoint passes the others to sh
 	Stock   bool              `yaml:"-"`       // it is a well-known public image, so it has no files of the user
-	Lacks   []string          `yaml:"-"`       // the interpreters that it is known not to have
+	Lacks   []string          `yaml:"-"`       // the programs that it is known not to have, by name or by path
 }
 
 // Variable is one of a process's environment.

@@ -23,6 +23,13 @@ func Parse(text string) (*syntax.File, error) {
 	return t.file, t.err
 }
 
+// IsPOSIX reports whether a script parses without the extensions of bash.
+func IsPOSIX(text string) bool {
+	from := &shallow{Reader: strings.NewReader(text)}
+	_, err := syntax.NewParser(syntax.Variant(syntax.LangPOSIX)).Parse(from, "")
+	return err == nil
+}
+
 type tree struct {
 	file *syntax.File
 	err  error

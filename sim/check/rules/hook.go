@@ -35,7 +35,8 @@ func (s *subject) pauses(c *corev1.Container) (seconds int64) {
 		return 0
 	}
 	least := shell.Forever
-	for _, way := range s.pod(0).Try(config.Trial{Container: c.Name, Command: c.Lifecycle.PreStop.Exec.Command}) {
+	hook := config.Trial{Container: c.Name, Command: c.Lifecycle.PreStop.Exec.Command}
+	for _, way := range profile.ForHook(s.pod(0), c.Name, hook.Command).Try(hook) {
 		ends := slices.IndexFunc(way.Commands, func(run config.Command) bool {
 			return !run.Builtin && profile.Is(&run, ending...)
 		})

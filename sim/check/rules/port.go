@@ -100,15 +100,12 @@ func (s *subject) isAmong(port int32, ports []string) bool {
 func (s *subject) listens(home bool) bool {
 	addresses, known := settingOf(s.Manifests, s.Set, fact.Listen), s.defines(s.Set, fact.Listen)
 	return !known || slices.ContainsFunc(addresses, func(at string) bool {
-		return anywhere.MatchString(at) || loopback.MatchString(at) == home
+		return anywhere.MatchString(at) || profile.IsLoopback(at) == home
 	})
 }
 
-// These match one address at which a server listens, with or without a scheme and a port.
-var (
-	anywhere = lazy.Regexp(`^(?:\w+://)?(?:\*|0\.0\.0\.0|\[?::0?\]?|-::\*)?(?::[0-9]+)?/?$`)
-	loopback = lazy.Regexp(`^(?:\w+://)?(?:127\.|localhost\b|-?\[?::1\b)`)
-)
+// anywhere matches an address for all interfaces, with or without a scheme and a port.
+var anywhere = lazy.Regexp(`^(?:\w+://)?(?:\*|0\.0\.0\.0|\[?::0?\]?|-::\*)?(?::[0-9]+)?/?$`)
 
 // unencrypted is the first of some ports, but for those of TLS: a server may open these only once it has a certificate.
 func unencrypted(ports []int32) int32 {

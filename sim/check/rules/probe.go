@@ -3,9 +3,11 @@ package rules
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"reflect"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,6 +15,7 @@ import (
 
 	"statefulsim/controller/identity"
 	"statefulsim/scenarios/software/profile"
+	"statefulsim/scenarios/software/shell"
 )
 
 var probeFields = []string{"startupProbe", "readinessProbe", "livenessProbe"}
@@ -63,11 +66,23 @@ func probeProgram(s *subject) (spots []Spot) {
 		c := &s.Spec.Template.Spec.Containers[i]
 		for _, run := range commandsOf(c) {
 			tool, instead := s.gone(c, run.words)
-			if tool == nil || run.field == postStart {
+			var faults []string
+			if tool != nil {
+				faults = append(faults, fmt.Sprintf("runs %s, but its image has only %s", tool.Was, tool.Names[0]))
+			}
+			if name := s.missingShell(c, run); name != "" {
+				faults = append(faults, "needs "+name+", but the only shell in its image is sh")
+				if suitsSh(instead) {
+					instead = append([]string{"sh"}, instead[1:]...)
+				} else {
+					instead = run.words // a person has to rewrite the script
+				}
+			}
+			if faults == nil || run.field == postStart {
 				continue
 			}
 			found := Spot{Path: fmt.Sprintf("%s.containers[%d].%s.exec.command", PodSpec, i, run.field),
-				What: fmt.Sprintf("%s runs %s, but its image has only %s", run.who(c), tool.Was, tool.Names[0])}
+				What: run.who(c) + " " + strings.Join(faults, "; it also ")}
 			if !slices.Equal(instead, run.words) {
 				found.YAML = "command: " + listOf(instead)
 			}
@@ -78,6 +93,28 @@ func probeProgram(s *subject) (spots []Spot) {
 		}
 	}
 	return append(spots, jobProgram(s)...)
+}
+
+// missingShell returns the shell that a preStop hook needs and its image lacks, or "".
+func (s *subject) missingShell(c *corev1.Container, run command) string {
+	lacks := profile.Lacks(c.Image)
+	if run.field != preStop || lacks == nil {
+		return ""
+	}
+	for _, missing := range profile.ForHook(s.pod(0), c.Name, run.words).Runs(c.Name, run.words)[0].Missing {
+		if name := path.Base(missing.Interpreter); slices.Contains(lacks, name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// suitsSh reports whether a command gives another shell an inline script that has only POSIX syntax.
+func suitsSh(words []string) bool {
+	if len(words) < 3 || path.Base(words[0]) == "sh" || !scriptOf.MatchString(words[1]) {
+		return false
+	}
+	return shell.IsPOSIX(words[2])
 }
 
 // gone returns the program that a command runs in a container by a name that the image has no longer, and the command with the new name.

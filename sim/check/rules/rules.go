@@ -27,7 +27,7 @@ var All = []Rule{
 		Heed: "Fix this before anything else on this card: anything that replaces a pod deletes the data.", find: startDeletes, Drill: "delete", Loses: true, Practice: true, First: true},
 	{ID: "api-removed", Severity: Must, When: "an object has an apiVersion that Kubernetes no longer serves, and its successor has the same fields",
 		Why: "kubectl apply rejects the object but applies the others.", find: apiRemoved, Practice: true},
-	{ID: "peers-unknown", Severity: Must, When: "the members are given no peers; or the configured peer names do not match the pods' names; or too many members are listed to ever reach a majority; or a mongos is configured with pod addresses; or several Alertmanagers have no peers; or RabbitMQ nodes have names without a host, or no shared cookie",
+	{ID: "peers-unknown", Severity: Must, When: "the members are given no peers; or they listen for each other only on localhost; or the configured peer names do not match the pods' names; or too many members are listed to ever reach a majority; or a mongos is configured with pod addresses; or several Alertmanagers have no peers; or RabbitMQ nodes have names without a host, or no shared cookie",
 		Why: "A pod's DNS name is POD.SERVICE, where SERVICE is the set's serviceName. Members that cannot find each other cannot form a cluster.", find: peersUnknown, Drill: "start", Practice: true},
 	{ID: "policy-blocks", Severity: Must, When: "a NetworkPolicy keeps the members of a database from each other, from DNS, from their lock or from their ZooKeeper; or their operator, or the Job that initialises them, from them; or an init container from a server that it waits for. `should` if no drill fails because of it and no such Job is blocked",
 		Why:  "A pod that a policy selects gets only the connections that some rule allows, even to its own set. Open connections stay, so a running database may fail only at its next restart.",
@@ -99,7 +99,7 @@ var All = []Rule{
 		Why: "The kubelet restarts a server that is only waiting. The restart does not help.", find: killsHealthy, Practice: true},
 	{ID: "probe-port", Severity: Must, When: "a probe uses a port name that its container does not have, or checks Keycloak's health on the client port",
 		Why: "The kubelet cannot resolve the port, so it counts the probe as failed: the container never becomes Ready or keeps getting killed.", find: probePort, Practice: true},
-	{ID: "probe-program", Severity: Must, When: "a probe runs a program that the official image no longer has: mongo since MongoDB 6, mysqladmin since MariaDB 11. `should` for a preStop hook or a Job, unless the Job forms the cluster",
+	{ID: "probe-program", Severity: Must, When: "a probe runs a program that the official image no longer has: mongo since MongoDB 6, mysqladmin since MariaDB 11. `should` for a preStop hook or a Job, unless the Job forms the cluster. Also a preStop hook whose shell or PID file is missing",
 		Why: "The probe always fails: the container never becomes Ready or keeps getting killed. The drills do not show this because they run no commands.", find: probeProgram, Practice: true},
 	{ID: "job-password", Severity: Must, find: jobPassword, Practice: true, Various: true,
 		When: "a Job or CronJob sends no password to MySQL, MariaDB, PostgreSQL, MongoDB or Redis, which requires one. " +

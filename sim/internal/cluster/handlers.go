@@ -5,6 +5,7 @@ import (
 
 	"statefulsim/controller/kubelet"
 	"statefulsim/scenarios/software/handlers"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/software/settings"
 	"statefulsim/sim/trace"
 )
@@ -53,7 +54,7 @@ func (p *Process) Takes(command []string) time.Duration { return p.hook(command)
 
 // hook returns what a command does that is run beside the process. If that is unknown, the user is told.
 func (p *Process) hook(command []string) handlers.Hook {
-	read := handlers.ReadHook(p.Sandbox.forReader(), p.Container, command)
+	read := handlers.ReadHook(profile.ForHook(p.Sandbox.forReader(), p.Container, command), p.Container, command)
 	if read.Unknown != 0 {
 		why := "a hook is not fully simulated, because " + read.Unknown.String()
 		p.tellGap(trace.ReasonSkipped, trace.Skipped{Why: why})

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/software/settings"
 )
 
@@ -191,7 +192,7 @@ func (s *Settings) PreStop(c *corev1.Container) Script {
 	if c.Lifecycle == nil || c.Lifecycle.PreStop == nil {
 		return nil
 	}
-	return s.follow(c.Name, c.Lifecycle.PreStop.Exec)
+	return s.follow(c.Name, c.Lifecycle.PreStop.Exec, true)
 }
 
 // Probe returns what a probe of the container runs. A request counts as a command that has only its URL.
@@ -202,17 +203,21 @@ func (s *Settings) Probe(probe *corev1.Probe) Script {
 	case probe.HTTPGet != nil:
 		return settings.Get(probe.HTTPGet.Path)
 	}
-	return s.follow(s.Container, probe.Exec)
+	return s.follow(s.Container, probe.Exec, false)
 }
 
-func (s *Settings) follow(container string, exec *corev1.ExecAction) Script {
+func (s *Settings) follow(container string, exec *corev1.ExecAction, isHook bool) Script {
 	if exec == nil || len(exec.Command) == 0 {
 		return nil
 	}
-	key := container + "\x00" + strings.Join(exec.Command, "\x00")
+	key := strconv.FormatBool(isHook) + container + "\x00" + strings.Join(exec.Command, "\x00")
 	script, known := s.scripts()[key]
 	if !known {
-		script = settings.ScriptOf(s.Pod.Runs(container, exec.Command))
+		pod := s.Pod
+		if isHook {
+			pod = profile.ForHook(pod, container, exec.Command)
+		}
+		script = settings.ScriptOf(pod.Runs(container, exec.Command))
 		s.followed[key] = script
 	}
 	return script

@@ -95,3 +95,15 @@ pitfalls:
   examples:
     fires: [{files: {/etc/cassandra/cassandra.yaml: "num_tokens: 16\nstart_rpc: false"}}]
     silent: [{env: {CASSANDRA_START_RPC: "false"}}, {image: "cassandra:3.11", files: {/etc/cassandra/cassandra.yaml: "start_rpc: false"}}]
+- id: peers-unknown
+  name: loopback
+  when: replicas > 1 && image == 'official' && entrypoint && onlyLocal(variable('CASSANDRA_LISTEN_ADDRESS'))
+  says: the members listen for each other only on localhost (CASSANDRA_LISTEN_ADDRESS)
+  why: Connections from other pods are refused, so the cluster never forms.
+  hint: set it to the pod's address
+  source: "apache/cassandra: conf/cassandra.yaml, listen_address"
+  examples:
+    fires:
+    - {replicas: 3, env: {CASSANDRA_LISTEN_ADDRESS: 127.0.0.1}}
+    silent:
+    - {replicas: 3, files: {/etc/cassandra/cassandra.yaml: "listen_address: localhost"}}

@@ -76,5 +76,17 @@ pitfalls:
   examples:
     fires: [{replicas: 3, args: [agent, -server, -bootstrap-expect=5]}]
     silent: [{replicas: 3, args: [agent, -server, -bootstrap-expect=3]}]
+- id: peers-unknown
+  name: loopback
+  when: replicas > 1 && shape == 'quorum' && final('bind_addr') && onlyLocal(get('bind', 'bind_addr'))
+  says: the members listen for each other only on localhost (bind_addr)
+  why: Connections from other pods are refused, so the cluster never forms.
+  hint: bind to the pod's address
+  source: "Consul manual, agent options, -bind"
+  examples:
+    fires:
+    - {replicas: 3, args: [agent, -server, -retry-join=db, -bind=127.0.0.1]}
+    silent:
+    - {replicas: 3, args: [agent, -server, -retry-join=db, -client=127.0.0.1]}
 harmless: [retry-interval, rejoin, raft-protocol, protocol, advertise*, bind, client, datacenter, disable-*, dns-port, domain, enable-*, encrypt,
   grpc-*, hcl, http*-port, log-*, node*, pid-file, recursor, serf-*, server, server-port, syslog, ui*, alt-domain, config-format]

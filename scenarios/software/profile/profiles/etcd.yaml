@@ -200,6 +200,26 @@ pitfalls:
   examples:
     fires: [{volumes: [/data], command: [etcd]}, {volumes: [/data], command: [etcd, --auto-compaction-retention=0]}]
     silent: [{volumes: [/data], command: [etcd], env: {ETCD_AUTO_COMPACTION_RETENTION: "1"}}, {command: [etcd]}]
+- id: peers-unknown
+  name: loopback
+  when: >-
+    replicas > 1 && shape != 'separate' && final('listen-peer-urls') &&
+    (isSet('listen-peer-urls') ? onlyLocal(get('listen-peer-urls')) :
+    image == 'official' && size(advertises) > 0 && onlyLocal('localhost'))
+  says: >-
+    the members listen for each other only on localhost
+    ({{isSet('listen-peer-urls') ? '' : 'the default of '}}listen-peer-urls)
+  why: Connections from other pods are refused, so the cluster never forms.
+  hint: set listen-peer-urls to 0.0.0.0, with the scheme and port of initial-advertise-peer-urls
+  source: "etcd-io/etcd: server/embed/config.go, DefaultListenPeerURLs"
+  examples:
+    fires:
+    - {replicas: 3, env: *two, command: &local [etcd, "--listen-peer-urls=https://[::1]:2380"]}
+    - {replicas: 3, env: *two, command: [etcd, "--initial-advertise-peer-urls=http://db-0.db:2380"]}
+    silent:
+    - {replicas: 3, env: *two, command: [etcd, "--listen-peer-urls=http://127.0.0.1:2380,http://10.0.0.1:2380"]}
+    - {replicas: 3, env: *two, command: *local, pod: {containers: [{name: tls, image: ghostunnel/ghostunnel}]}}
+    - {replicas: 3, command: *local}
 harmless: [election-timeout, heartbeat-interval, pre-vote, max-learners, backend-*, name, advertise-client-urls, initial-advertise-peer-urls,
   initial-cluster-token, initial-cluster-state, listen-*, log*, debug, metrics, enable-*, auth-*, auto-tls, "*cert*", "*-file",
   peer-auto-tls, cipher-suites, tls-*, cors, host-whitelist, bcrypt-cost, max-request-bytes, max-txn-ops, max-concurrent-streams,

@@ -106,6 +106,12 @@ settings:
     is: "'controller' in roles ? 'A majority of two controllers is two: while one is down, even for a restart, no partition gets a new leader.' : ''"
     source: 'apache/kafka: docs/ops.html, "Controllers"'
   moreCopies: {is: "'then give each topic three copies with kafka-reassign-partitions: a partition with one copy goes down with its broker'"}
+  unsetVariables: # of those that Confluent's script requires
+    type: list
+    is: >-
+      ((hasVariable('KAFKA_PROCESS_ROLES') ? ['CLUSTER_ID'] :
+      since('8') || hasVariable('KAFKA_CFG_PROCESS_ROLES') ? ['KAFKA_PROCESS_ROLES', 'CLUSTER_ID'] :
+      ['KAFKA_ZOOKEEPER_CONNECT']) + (holds ? ['KAFKA_ADVERTISED_LISTENERS'] : [])).filter(v, !hasVariable(v))
 traits:
   lag: {within: 36s, says: "Kafka does not sync a record before it acknowledges it, so a power loss takes the last seconds from every copy that it hits"}
   source: "apache/kafka: ServerLogConfigs.java, log.flush.interval.messages"
@@ -292,6 +298,53 @@ pitfalls:
     fires:
     - {env: {KAFKA_LISTENERS: "A://:29092"}, container: &asksBroker {readinessProbe: {exec: {command: [kafka-topics.sh, --list, "--bootstrap-server=localhost:9092"]}}}}
     silent: [{env: {KAFKA_LISTENERS: "A://:29092,B://:9092"}, container: *asksBroker}, {container: *asksBroker}]
+- id: peers-unknown
+  name: loopback
+  when: >-
+    joined && final('listeners') && (onlyLocal(get('listeners')) || size(peers) > 1 &&
+    onlyLocal(listen.filter(l, l.split(':')[0] in get('controller.listener.names').split(',')).join(',')))
+  says: the members listen for each other only on localhost (listeners)
+  why: Connections from other pods are refused, so the cluster never forms.
+  hint: listen on 0.0.0.0
+  source: "https://kafka.apache.org/documentation/#brokerconfigs_listeners"
+  examples:
+    fires:
+    - {replicas: 3, env: {KAFKA_ZOOKEEPER_CONNECT: zoo, KAFKA_LISTENERS: "A://localhost:9092"}}
+    - {replicas: 3, env: {<<: *brokers, KAFKA_CONTROLLER_LISTENER_NAMES: C, KAFKA_LISTENERS: "A://:1,C://127.0.0.1:2"}}
+    silent:
+    - {replicas: 3, env: {<<: *brokers, KAFKA_CONTROLLER_LISTENER_NAMES: C, KAFKA_LISTENERS: "A://127.0.0.1:1,C://:2"}}
+- id: does-not-start
+  name: required-variables
+  when: confluent && startsAsShipped('/etc/confluent/docker') && size(unsetVariables) > 0
+  says: the image's script exits without {{unsetVariables}}
+  hint: >-
+    {{hasVariable('KAFKA_CFG_*') ? 'rename the KAFKA_CFG_* variables, which are for the Bitnami image, to KAFKA_*, and '
+    : ''}}set what is missing
+  source: "confluentinc/kafka-images: kafka/include/etc/confluent/docker/configure"
+  examples:
+    fires:
+    - {image: &cp "confluentinc/cp-kafka:7.8.0", env: &ofBitnami {KAFKA_CFG_ZOOKEEPER_CONNECT: zoo}}
+    - {image: *cp, env: {KAFKA_ZOOKEEPER_CONNECT: zoo}}
+    - {image: *cp, env: {KAFKA_PROCESS_ROLES: controller}}
+    silent:
+    - {image: *cp, env: {KAFKA_ZOOKEEPER_CONNECT: zoo, KAFKA_ADVERTISED_LISTENERS: "A://db:9092"}}
+    - {image: *cp, env: {KAFKA_PROCESS_ROLES: controller, CLUSTER_ID: a}}
+    - {image: *cp, container: {envFrom: [{secretRef: {name: elsewhere}}]}}
+    - {image: *cp, files: {/etc/confluent/docker/configure: "true"}}
+    - {image: *cp, script: ". /shared/env; exec /etc/confluent/docker/run"}
+- id: does-not-start
+  name: variables-of-bitnami
+  when: >-
+    image == 'official' && startsAsShipped('/etc/kafka/docker', '/mnt/shared/config') && hasVariable('KAFKA_CFG_*') &&
+    !isSet('process.roles', 'zookeeper.connect')
+  says: the KAFKA_CFG_* variables are for the Bitnami image, so Kafka has no process.roles and exits
+  hint: rename them to KAFKA_*
+  source: "apache/kafka: KafkaDockerWrapper.scala, prepareServerConfigs"
+  examples:
+    fires: [{env: *ofBitnami}]
+    silent:
+    - {image: "bitnami/kafka:3.9", env: *ofBitnami}
+    - {env: *ofBitnami, files: {/mnt/shared/config/server.properties: process.roles=broker}}
 harmless: [auto.leader.rebalance.enable, broker.heartbeat.interval.ms, broker.session.timeout.ms, controlled.shutdown.enable,
   controller.quorum.fetch.timeout.ms, leader.imbalance.check.interval.seconds, log.flush.interval.messages, min.insync.replicas,
   replica.lag.time.max.ms, unclean.leader.election.enable, zookeeper.session.timeout.ms, advertised.*, listener*, "*.listener.name*",

@@ -86,6 +86,12 @@ settings:
       sidecar && since('5.1') && pod.containers.exists(c, c.image.contains('cvallance/')) ?
       'MongoDB 5.1 and newer reject the old driver in cvallance/mongo-k8s-sidecar' : ''
   keyFile: {keys: [keyFile, security.keyFile]}
+  initiatedAs: # the literal _id of each configuration whose first member is a pod of this set
+    type: list
+    is: >-
+      regex.extractAll(statements('mongo* *initiate').replace("'", '"'),
+      r'\b_id"?\s*:\s*"([\w.-]+"\s*,[^{}]*members[^{}]*\{[^{}]*host"?\s*:\s*"[^"]+)').map(c, c.split('"'))
+      .filter(c, isOwnPod(c[size(c) - 1]) || !siblings && onlyLocal(c[size(c) - 1])).map(c, c[0])
 traits: {syncs: true, source: "MongoDB manual, writeConcernMajorityJournalDefault"}
 modes:
 - {name: replica-set, when: "replSet != '' || byImage", shape: quorum, model: mongodb, what: elect a primary and commit each write to a majority, once: rs.initiate(), examples: [{args: [--replSet, rs]}]}
@@ -247,6 +253,43 @@ pitfalls:
   examples:
     fires: [{}]
     silent: [{args: [--wiredTigerCacheSizeGB, "0.5"]}, {container: {resources: {limits: {memory: 1Gi}}}}]
+- id: peers-unknown
+  name: loopback
+  when: >-
+    replicas > 1 && replSet != '' && (!entrypoint || imageName == 'library/mongo') && final('net.bindIp') &&
+    onlyLocal(listen.join(','))
+  says: the members listen for each other only on localhost (bind_ip)
+  why: Connections from other pods are refused, so the cluster never forms.
+  hint: bind to 0.0.0.0
+  source: "MongoDB manual, IP Binding"
+  examples:
+    fires:
+    - {replicas: 3, args: [--replSet, rs, --bind_ip, localhost]}
+    silent:
+    - {replicas: 3, args: [--replSet, rs, --bind_ip, "localhost,db-0.db"]}
+- id: refuses-clients
+  name: other-set-name
+  when: >-
+    replSet.matches(r'^[\w.-]+$') && !byImage && !sidecar && size(initiatedAs) > 0 && !(replSet in initiatedAs) &&
+    final('replication.replSetName') && !statements('mongo* *initiate').contains('initiate()')
+  says: rs.initiate() names the replica set {{initiatedAs[0]}}, but mongod runs with --replSet {{replSet}}
+  why: mongod rejects that configuration, so a new replica set never gets a primary.
+  hint: use one name in both places; a replica set that already has data must keep its name
+  source: "mongodb/mongo: src/mongo/db/repl/replication_coordinator_impl.cpp, processReplSetInitiate"
+  examples:
+    fires:
+    - args: [--replSet, shop]
+      job: &initiate |
+        mongosh --eval "rs.initiate({_id: 'Shop', version: 1, members: [{_id: 0, host: 'db-0.db:27017'}]})"
+    - args: [--replSet, shop]
+      job: |
+        echo 'c = {"_id":"rs","members":[{"_id":0,"host":"localhost"}]}; rs.initiate(c)' | mongosh --host db
+    silent:
+    - {args: [--replSet, Shop], job: *initiate}
+    - args: [--replSet, shop]
+      job: |
+        mongosh --eval 'rs.initiate({_id: name, members: [{_id: 0, host: "db-0.db"}]}); db.a.insertOne({_id: "a"})'
+        mongosh --eval 'rs.initiate({_id: "config", members: [{_id: 0, host: "config-0.config"}]})'
 harmless: [auth, noauth, bind_ip*, clusterAuthMode, keyFile, transitionToAuth, tls*, ssl*, log*, quiet, v*, profile, slowms, slowOp*, maxConns, ipv6,
   directoryperdb, wiredTiger*, networkMessageCompressors, nounixsocket, unixSocketPrefix, pidfilepath, timeStampFormat, audit*, oplogSize, journal,
   smallfiles, noprealloc, enableEncryption, encryption*, relaxPermChecks, rateLimit]

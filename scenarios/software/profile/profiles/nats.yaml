@@ -116,6 +116,34 @@ pitfalls:
   examples:
     fires: [{args: [--jetstream, --max_payload=1048576]}, {command: [nats-server, "--name one"]}]
     silent: [{args: [-js, -sd, /data, -DV, --port, "-1"]}]
+- id: peers-unknown
+  name: loopback
+  when: >-
+    replicas > 1 && clustered && final('cluster.listen', 'cluster.host') &&
+    onlyLocal(get('cluster', 'cluster.listen', 'cluster.host'))
+  says: the members listen for each other only on localhost (the cluster's listen address)
+  why: Connections from other pods are refused, so the cluster never forms.
+  hint: listen on 0.0.0.0
+  source: "nats-io/nats-server: server/route.go"
+  examples:
+    fires:
+    - {replicas: 3, args: ["--cluster=nats://localhost:6222"]}
+    - {replicas: 3, args: [-c, /n.conf], files: {/n.conf: "cluster {\n listen: 127.0.0.1:6222\n}"}}
+    silent:
+    - {replicas: 3, args: ["--cluster=nats://0.0.0.0:6222"]}
+- id: probe-program
+  name: no-pid-file
+  severity: should
+  when: >-
+    image == 'official' && after('nats-server', 'ldm').exists(f, f.startsWith('/') && size(files(f)) == 0) &&
+    !isSet('pid_file', 'pidfile', 'pid', 'P')
+  says: the lame duck signal needs the PID in {{after('nats-server', 'ldm')[0]}}, but NATS writes no PID file
+  why: The signal is never sent, so the server stops without lame duck mode.
+  hint: set pid_file to that path
+  source: "nats-io/nats-server: server/opts.go, processSignal and maybeReadPidFile"
+  examples:
+    fires: [{container: &signals {lifecycle: {preStop: {exec: {command: [nats-server, -sl=ldm=/run/n.pid]}}}}}]
+    silent: [{container: *signals, args: [-c, /n.conf], files: {/n.conf: 'pid_file: "/run/n.pid"'}}]
 harmless: [T, connect_retries, no_advertise, a, addr, net, auth, user, pass, client_advertise, cluster_advertise, cluster_name, D, debug, DV, DVV,
   V, VV, trace, m, ms, http*_port, l, log*, n, name, server_name, pid, ports_file_dir, profile, remote_syslog, syslog, tls*,
   max_traced_msg_len]

@@ -178,4 +178,21 @@ pitfalls:
     silent:
     - {args: [server], files: {/vault/config/a.hcl: 'storage "raft" {}'}}
     - {replicas: 3, args: [server], files: {/vault/config/a.hcl: "storage \"raft\" {\nretry_join { leader_api_addr = \"http://db-0.db:8200\" }\n}"}}
+- id: peers-unknown
+  name: loopback
+  when: >-
+    replicas > 1 && storage == 'raft' && final('listener.tcp.cluster_address') &&
+    onlyLocal(every('listener.tcp.cluster_address').join(',')) &&
+    size(every('listener.tcp.cluster_address')) >= size(every('listener.tcp.address'))
+  says: the members listen for each other only on localhost (cluster_address)
+  why: Connections from other pods are refused, so the cluster never forms.
+  hint: listen on 0.0.0.0
+  source: "Vault manual, TCP listener, cluster_address"
+  examples:
+    fires:
+    - {replicas: 3, args: [server], env: {VAULT_LOCAL_CONFIG: '{"storage": {"raft": {"path": "/d"}},
+        "listener": {"tcp": {"address": "[::]:8200", "cluster_address": "127.0.0.1:8201"}}}'}}
+    silent:
+    - {replicas: 3, args: [server], env: {VAULT_LOCAL_CONFIG: '{"storage": {"raft": {"path": "/d"}},
+        "listener": {"tcp": {"address": "127.0.0.1:8200", "cluster_address": "[::]:8201"}}}'}}
 harmless: [log-*, dev-*, tls-*, ca-*, client-*, address, agent-address, namespace, exit-on-core-shutdown, experiment, disable-gated-logs]

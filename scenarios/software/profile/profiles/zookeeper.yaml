@@ -174,3 +174,17 @@ pitfalls:
   examples:
     fires: [{volumes: [/data]}, {volumes: [/data], env: {ZOO_AUTOPURGE_SNAPRETAINCOUNT: "3", ZOO_AUTOPURGE_PURGEINTERVAL: "0"}}]
     silent: [{volumes: [/data], files: {/conf/zoo.cfg: autopurge.purgeInterval=1}}]
+- id: does-not-start
+  name: required-variables
+  when: >-
+    image == 'confluent' && startsAsShipped('/etc/confluent/docker') && (!hasVariable('ZOOKEEPER_*CLIENT_PORT') ||
+    variable('ZOOKEEPER_SERVERS') != '' && !hasVariable('ZOOKEEPER_SERVER_ID'))
+  says: >-
+    the image's script exits without ZOOKEEPER_{{hasVariable('ZOOKEEPER_*CLIENT_PORT') ? 'SERVER_ID' : 'CLIENT_PORT'}}
+  hint: "set that variable{{hasVariable('ZOO_*') ? '; the ZOO_* variables are for other images' : ''}}"
+  source: "confluentinc/kafka-images: zookeeper/include/etc/confluent/docker/configure of v7.6.0"
+  examples:
+    fires:
+    - {image: &cp "confluentinc/cp-zookeeper:7.6.0", env: {ZOO_PORT_NUMBER: "2181"}}
+    - {image: *cp, env: {ZOOKEEPER_CLIENT_PORT: "2181", ZOOKEEPER_SERVERS: "db-0.db:2888:3888"}}
+    silent: [{image: *cp, env: {ZOOKEEPER_SECURE_CLIENT_PORT: "2182"}}]

@@ -12,6 +12,7 @@ import (
 	"statefulsim/controller/words"
 	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/software/handlers"
+	"statefulsim/scenarios/software/profile"
 	"statefulsim/sim/internal/kubecmd"
 	"statefulsim/sim/internal/snapshot"
 	"statefulsim/sim/record"
@@ -93,7 +94,8 @@ func hookOf(c *corev1.Container) string {
 func hookLength(s *Snapshot, pod *corev1.Pod, c *corev1.Container) time.Duration {
 	switch hook := c.Lifecycle.PreStop; {
 	case hook.Exec != nil:
-		return handlers.ReadHook(stuck.ForReader(s, pod), c.Name, hook.Exec.Command).Takes
+		read := profile.ForHook(stuck.ForReader(s, pod), c.Name, hook.Exec.Command)
+		return handlers.ReadHook(read, c.Name, hook.Exec.Command).Takes
 	case hook.Sleep != nil:
 		return time.Duration(hook.Sleep.Seconds) * time.Second
 	}
