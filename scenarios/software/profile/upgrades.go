@@ -75,15 +75,18 @@ func (p *Profile) Step(before, after string) Step {
 	was, wasVariant := versionOf(old.Tag)
 	is, isVariant := versionOf(now.Tag)
 	listed := p != nil && slices.Contains(p.Upgrades.Images, old.Name) && slices.Contains(p.Upgrades.Images, now.Name)
+	// A tag such as 7 or latest may stand for another version once its digest changes.
+	pinned := old.Digest == "" || now.Digest == "" || old.Digest == now.Digest || len(is) > 1
+	sameVersion := old.Tag == now.Tag && pinned
 	var s Step
-	if listed && was != nil && is != nil {
+	if listed && was != nil && is != nil && !sameVersion {
 		s = p.step(was, is)
 	}
-	switch pinned := old.Digest == "" || now.Digest == "" || len(is) > 1; {
+	switch {
 	case s != Step{}:
 	case old.Repository != now.Repository:
 		s.Unknown = "it is another image, whose scripts and paths may differ"
-	case old.Tag == now.Tag && pinned:
+	case sameVersion:
 	case !listed || was == nil || is == nil:
 		s.Unknown = "no profile has upgrade paths for these tags"
 	case wasVariant != isVariant:

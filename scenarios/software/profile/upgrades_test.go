@@ -40,3 +40,13 @@ func TestSteps(t *testing.T) {
 		}
 	}
 }
+
+func TestSameVersionIsNoStep(t *testing.T) {
+	mysql := profile.Builtin().Get("mysql")
+	for _, image := range []string{"mysql:99.1.0", "mysql:8", "mysql:latest"} {
+		assert.Zero(t, mysql.Step(image, image), image)
+		assert.Zero(t, mysql.Step(image, image+"@sha256:ab"), image)
+		assert.Zero(t, mysql.Step(image+"@sha256:ab", image+"@sha256:ab"), image)
+	}
+	assert.NotZero(t, mysql.Step("mysql:8@sha256:ab", "mysql:8@sha256:cd"))
+}

@@ -119,3 +119,10 @@ func TestUnreadInResource(t *testing.T) {
 	assert.Regexp(t, `^OPEN .*synchronous.method`, compare(t, quorum, changed(t, quorum, "any", "first")).Verdict, "it is read, to no effect")
 	assert.Regexp(t, `^WORSE  PostgreSQL 15 cannot`, compare(t, cluster, changed(t, cluster, "16.1", "15.1")).Verdict)
 }
+
+func TestUnchangedImageIsNoUpgrade(t *testing.T) {
+	future := changed(t, postgres, "postgres:17.2", "postgres:99.1",
+		"env: [", "env: [{name: PGDATA, value: /var/lib/postgresql/data}, ")
+	assert.Regexp(t, `^SAME `, compare(t, future, changed(t, future, "2Gi", "3Gi")).Verdict)
+	assert.Regexp(t, `^OPEN .*the image of db`, compare(t, future, changed(t, future, "99.1", "99.2")).Verdict)
+}

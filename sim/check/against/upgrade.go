@@ -30,6 +30,9 @@ func (c *Comparison) findWay(name string) (claims []claim) {
 	unread := func(why string) {
 		from, _, _ := strings.Cut(was, "@")
 		to, _, _ := strings.Cut(is, "@")
+		if from == to {
+			to = "another digest"
+		}
 		c.unread("the image of "+name, name+": image "+from+" → "+to+": "+why+".")
 	}
 	switch step := software.Step(was, is); {
