@@ -123,7 +123,9 @@ func resultWithFix(group []*symptom) string {
 		return "the database " + r.loss()
 	case r.Verdict == Lost:
 		return "it comes back, but " + r.loss()
-	case s.lost() || !isTimed || isForced && seconds > 0:
+	case s.lost():
+		return "the drill passes. Whether it still loses writes is unknown"
+	case !isTimed || isForced && seconds > 0:
 		return "the drill passes"
 	case seconds == 0:
 		return "no outage"

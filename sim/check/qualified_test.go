@@ -84,3 +84,21 @@ func TestOnePodIsSaidOnce(t *testing.T) {
 	assert.Contains(t, said, "one-replica")
 	assert.NotContains(t, said, "there is one replica")
 }
+
+func TestFirstLineNamesUnknownLoss(t *testing.T) {
+	unmeasured := func(drill, verdict string) Result {
+		return Result{Drill: drill, Verdict: verdict, Doubtful: []string{lossFigure}}
+	}
+	c := &Card{gist: gist{subject: "db"}, Results: []Result{
+		{Drill: starting.ID, Verdict: Yes}, {Drill: "kill", Verdict: Yes}, unmeasured("blackout", Yes),
+	}}
+	c.judge()
+	assert.Equal(t, "db survives all 2 failures; data loss is unknown in blackout.", c.headline())
+	assert.Equal(t, "PASS  all 3 drills passed; data loss is unknown in blackout", c.Verdict)
+
+	c.Results = append(c.Results, unmeasured("delete", Yes), unmeasured("drain", Yes), unmeasured("hang", NotSimulated))
+	assert.Contains(t, c.headline(), "1 is open; data loss is unknown in 3 passed drills.")
+
+	lost := &symptom{Result: Result{Verdict: Lost}, harm: measure.LosesData, after: &c.Results[2]}
+	assert.Contains(t, resultWithFix([]*symptom{lost}), "Whether it still loses writes is unknown")
+}

@@ -142,7 +142,10 @@ func (r *row) outageUnknown() bool {
 }
 
 // unknown reports whether a figure of the row is unknown.
-func (r *row) unknown() bool { return r.outageUnknown() || !r.loses() && r.doubtful(lossFigure) }
+func (r *row) unknown() bool { return r.outageUnknown() || r.lossUnknown() }
+
+// lossUnknown reports whether no run is known to lose data, but one may.
+func (r *row) lossUnknown() bool { return !r.loses() && r.doubtful(lossFigure) }
 
 // doubtful reports whether a figure of the row is that of another program than runs in the pods, or of an outcome that is not simulated.
 func (r *row) doubtful(figure string) bool {

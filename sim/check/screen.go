@@ -123,7 +123,7 @@ func (c *Card) survival() string {
 	if musts := c.score().must; musts > 0 && c.failing() == nil {
 		parts = append(parts, words.Count(musts, "thing")+" must change")
 	}
-	return joined("; ", append(parts, c.unjudged())...) + "."
+	return joined("; ", append(parts, c.unmeasured(), c.unjudged())...) + "."
 }
 
 // screen is what a card shows of its findings, and its last line.

@@ -68,7 +68,7 @@ func (c *Card) judge() {
 		told += "; " + words.Count(n, "open question")
 	}
 	if c.survived {
-		told = joined("; ", told, c.unjudged())
+		told = joined("; ", told, c.unmeasured(), c.unjudged())
 	}
 	if c.summary = joined("; ", before, told, after); c.Interrupted {
 		c.summary = fmt.Sprintf("interrupted after %d of %d runs; so far %s", len(c.Results)-1, c.planned, c.summary)
@@ -107,6 +107,23 @@ func (c *Card) ofDrills(t *tally) string {
 		return label + ": " + strings.Join(ids, ", ")
 	}
 	return joined("; ", told, list(accepted, t.accepted), list("not simulated", t.unknown), list("waiting for an answer", t.asked))
+}
+
+// unmeasured is the clause that names the survived drills whose loss of data is unknown; "" if there are none.
+func (c *Card) unmeasured() string {
+	var ids []string
+	for _, r := range c.rows() {
+		if r.drill.ID != starting.ID && r.worst.Survived() && r.lossUnknown() {
+			ids = append(ids, r.drill.ID)
+		}
+	}
+	switch {
+	case ids == nil:
+		return ""
+	case len(ids) > 2:
+		return "data loss is unknown in " + words.Count(len(ids), "passed drill")
+	}
+	return "data loss is unknown in " + words.And(ids)
 }
 
 // inVerdict returns whether a card fails because nobody was told, and what its verdict says of that before and after the rest.
