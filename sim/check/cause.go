@@ -86,6 +86,9 @@ func (l *lab) hopeful(s *symptom, suspects []int, vain map[attempt]bool) (tips [
 			continue
 		}
 		endedEarly, expected := is.after.harm() == measure.Fails, e.held && l.tip(tip).Rule.Drill == s.Drill
+		if is.shortens() {
+			s.eased = append(s.eased, easing{l.title(tip), l.tip(tip), is.after})
+		}
 		if !is.mends() || endedEarly && !expected {
 			l.refute(tip, s, vain)
 			continue

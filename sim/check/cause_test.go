@@ -78,13 +78,26 @@ func TestNoFieldHelps(t *testing.T) {
 			"      affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [\n"+
 			"        {key: kubernetes.io/hostname, operator: In, values: [node-a-1]}]}]}}}")
 	c, f := firstFinding(t, b)
-	assert.Contains(t, f.Cause, "No field helps")
+	assert.Contains(t, f.Cause, "Cause not found: sim tried")
 	require.NotEmpty(t, f.Vain)
 	assert.NotContains(t, string(short(t, c, 200)), f.Vain[0])
 	assert.Contains(t, string(text(t, c, 200)), "Tried in vain: "+f.Vain[0])
 	for _, is := range trialsOf(b, func(*rules.Tip) bool { return true }) {
 		assert.Zero(t, is.seed)
 	}
+}
+
+// A comparison of the two versions calls such a change better, so the report must not call it useless.
+func TestSmallGainIsNotInVain(t *testing.T) {
+	const slow = "image: 'ours:1', readinessProbe: {tcpSocket: {port: 1000}, initialDelaySeconds: 25}, " +
+		"lifecycle: {preStop: {exec: {command: [sleep, '40']}}}"
+	manifest := kept("3", slow, " publishNotReadyAddresses: true,", "",
+		"metadata: {name: db}", "metadata: {name: db, annotations: {statefulsim/runs: raft}}",
+		"      containers:", "      terminationGracePeriodSeconds: 60\n      containers:")
+	f := cardOf(t, manifest, "all-deleted").Findings()[0]
+	assert.Regexp(t, `^With .*, the outage was \d+ s in one trial`, f.Cause)
+	assert.NotContains(t, f.Vain, "an earlier readinessProbe")
+	assert.NotContains(t, f.Vain, "podManagementPolicy: Parallel")
 }
 
 // A sound manifest costs no run but its drills.

@@ -115,10 +115,8 @@ func (c *Card) consequences() (all []Finding, told []*Advice) {
 			} else if !slices.Contains(f.Drills, like.Drill) {
 				f.Milder = withNew(f.Milder, like.Drill)
 			}
-			for _, change := range like.vain {
-				f.Vain = withNew(f.Vain, change)
-			}
 		}
+		f.Vain = triedInVain(group)
 		switch {
 		case s.waived:
 			f.Kind, f.Why = Waived, sentence("accepted: "+s.Accepted)
@@ -151,6 +149,24 @@ func (c *Card) consequences() (all []Finding, told []*Advice) {
 		all = append(all, f)
 	}
 	return all, told
+}
+
+// triedInVain names the changes that have helped against none of some symptoms.
+func triedInVain(group []*symptom) (titles []string) {
+	helped := map[string]bool{}
+	for _, s := range group {
+		for _, e := range s.eased {
+			helped[e.title] = true
+		}
+	}
+	for _, s := range group {
+		for _, title := range s.vain {
+			if !helped[title] {
+				titles = withNew(titles, title)
+			}
+		}
+	}
+	return titles
 }
 
 // joinFellows adds to a finding the other sets in which its cause was changed, and returns their advice.
@@ -255,8 +271,16 @@ func (c *Card) blame(f *Finding, s *symptom, likely *Advice) *Advice {
 		f.Cause = "No field helps: it takes network storage, or someone who gives the pods new volumes."
 	case s.Drill == "node-lost" && s.fails() && c.unled != "":
 		f.Cause = sentence(c.unled)
+	case s.eased != nil:
+		best := slices.MinFunc(s.eased, func(a, b easing) int {
+			return measure.Compare(a.after.outcome(), b.after.outcome())
+		})
+		seconds, _ := best.after.down()
+		f.Cause = fmt.Sprintf("With %s, the outage was %s in one trial. sim advises a change only if "+
+			"the gain is large on every seed and no other drill gets worse.",
+			best.tip.Changes(), inWords(seconds))
 	case f.Vain != nil:
-		f.Cause = fmt.Sprintf("No field helps that sim tried (%d).", len(f.Vain))
+		f.Cause = "Cause not found: sim tried " + words.Count(len(f.Vain), "change") + "."
 	default:
 		f.Cause = "Cause not found: sim had no field to try."
 	}

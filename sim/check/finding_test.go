@@ -65,6 +65,7 @@ func TestOnePodIsItsOwnCause(t *testing.T) {
 	_, said := shortCardOf(t, onePodSet("db", "", loggingRedis), "node-lost")
 	assert.Contains(t, said, "db has one pod")
 	assert.NotContains(t, said, "No field helps")
+	assert.NotContains(t, said, "Cause not found")
 	assert.NotContains(t, said, "The scheduler reserves nothing")
 }
 

@@ -53,6 +53,13 @@ func (p pair) outageMatters() bool {
 	return !p.doubtful() && longer > shorter+chance && (longer > 2*shorter || endsItself)
 }
 
+// shortens reports whether the change only shortens the outage, by the measure of a comparison of two versions.
+// Advice takes more: see outageMatters.
+func (p pair) shortens() bool {
+	effect := measure.Judge(p.before.outcome(), p.after.outcome())
+	return !p.doubtful() && p.before.harm() == measure.Interrupts && effect == measure.Effect{Relieves: measure.Interrupts}
+}
+
 // doubtful reports whether nobody knows how long the outages would be.
 func (p pair) doubtful() bool { return p.before.doubts(outageFigure) || p.after.doubts(outageFigure) }
 
