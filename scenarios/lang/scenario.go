@@ -68,6 +68,8 @@ type Scenario struct {
 
 	// Defects say why the real pods or Services cannot work, although the simulated ones do. No file can say this.
 	Defects []string
+	// Guesses are the settings that the manifests leave open, and for which sim has chosen. No file can say this.
+	Guesses []Guess
 
 	// With the key clusters. Cluster, Objects, Others, Runs and Autoscaled are then those of the cluster Here, and In returns those of another.
 	Clusters     []Site
@@ -343,3 +345,6 @@ func (m Manifest) Said() (namespace, name string) {
 
 // OpenEnded reports whether a user decides when the run ends. Nothing that happens in it may then depend on For.
 func (s *Scenario) OpenEnded() bool { return s.Served || s.Planned > 0 }
+
+// Guess is the value that sim assumes for a setting of the software in a StatefulSet.
+type Guess struct{ Namespace, Set, Setting, Value string }

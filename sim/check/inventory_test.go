@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim/check/rules"
 )
 
@@ -66,4 +67,16 @@ func TestRollbackThatTheRealOperatorMayNotFinish(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, NotSimulated, result.Verdict)
 	assert.Contains(t, result.Reason, "OrderedReady")
+}
+
+func TestScenarioLearnsOfGuesses(t *testing.T) {
+	guesses := func(manifest string) []lang.Guess {
+		known, err := Recognise(fstest.MapFS{"m.yaml": {Data: []byte(manifest)}}, []string{"m.yaml"})
+		require.NoError(t, err)
+		return known.Guesses
+	}
+	open := kept("3", threeOfNATS)
+	assert.Equal(t, []lang.Guess{{Namespace: "default", Set: "db", Setting: "copies", Value: "1"}}, guesses(open))
+	const answered = "metadata: {name: db, annotations: {statefulsim/copies: '3'}}"
+	assert.Empty(t, guesses(strings.ReplaceAll(open, "metadata: {name: db}", answered)))
 }

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/scenarios/software/profile"
 	"statefulsim/scenarios/software/profile/fact"
 	"statefulsim/sim/check/rules"
@@ -24,6 +25,7 @@ type Recognition struct {
 	Written  []*corev1.Service   // through which clients write data that a set keeps, with the selectors of the drills
 	Read     []*corev1.Service   // all that clients may use
 	Defects  []string            // why the real pods or Services cannot work, although the simulated ones do
+	Guesses  []lang.Guess        // the settings about which sim check may ask
 	Volatile []string            // for each set without persistent storage, what that means
 	Missing  []string            // the objects that the manifests refer to but do not contain, one line for each kind
 	Warnings []scenarios.Problem // those that a card comes with
@@ -51,6 +53,7 @@ func Recognise(fsys fs.FS, manifests []string) (Recognition, error) {
 			r.StandIns = append(r.StandIns, note)
 		}
 		r.StandIns = append(r.StandIns, b.unproven(s)...)
+		r.Guesses = append(r.Guesses, b.guessedSettings(s)...)
 		if b.Volatile(s) {
 			r.Volatile = append(r.Volatile, "The StatefulSet "+s.Name+" has no persistent storage for its data. "+
 				"A pod that is deleted, evicted or updated loses that data. "+
@@ -74,6 +77,17 @@ func Recognise(fsys fs.FS, manifests []string) (Recognition, error) {
 	}
 	r.Runs, r.Defects = b.lines(), append(r.Defects, b.unlabelled()...)
 	return r, nil
+}
+
+// guessedSettings returns the answers that a run assumes for the questions about the settings of a StatefulSet.
+func (b *baseScenario) guessedSettings(s *rules.Set) (all []lang.Guess) {
+	if s.Replicas == 0 {
+		return nil
+	}
+	for _, u := range b.aboutSettings(s) {
+		all = append(all, lang.Guess{Namespace: s.Namespace, Set: s.Name, Setting: u.Name, Value: u.values[0]})
+	}
+	return all
 }
 
 // unlabelled says which Services have no endpoints because nothing labels the pods.

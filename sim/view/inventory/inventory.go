@@ -27,7 +27,7 @@ type Entry struct {
 	Reason Reason
 	Object Object       // zero if the entry is about something else
 	Node   *source.Node // the object's manifest; may be nil
-	Name   string       // of a source, a change or a drill
+	Name   string       // of a source, a change, a drill or a setting with its value
 
 	Software string // what runs in the object, if that is recognised
 	Because  string // a clause that replaces the usual one of the Reason

@@ -54,6 +54,7 @@ const (
 	UncomparedDrills
 	UnfinishedDrill
 	Defect
+	GuessedSetting
 )
 
 const asPlainPods = "its pods form a cluster, but sim runs them as independent servers"
@@ -86,6 +87,7 @@ var reasons = [...]struct {
 	Refused:        {NotUnderstood, Caveat, "a real cluster would not have the object"},
 	UnpulledImage:  {NotUnderstood, Caveat, "sim assumes that every node already has the image"},
 	OpenSessions:   {NotUnderstood, Caveat, "a primary that shuts down waits for them, and takes no new connections"},
+	GuessedSetting: {NotUnderstood, Caveat, "the manifests do not tell the value, and the result may depend on it"},
 	UnreadItem:     {NotUnderstood, Caveat, "this part of the dump cannot be read"},
 	OutsideActor:   {NotUnderstood, Caveat, "it acts on these pods in the real cluster"},
 

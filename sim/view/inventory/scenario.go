@@ -48,6 +48,11 @@ func OfScenario(s *lang.Scenario) (l List) {
 	for _, defect := range s.Defects {
 		l = append(l, Entry{Reason: Defect, Name: "a defect of the manifests (" + defect + ")"})
 	}
+	for _, g := range s.Guesses {
+		set := Object{"StatefulSet", g.Namespace, g.Set}
+		l = append(l, Entry{Reason: GuessedSetting, Object: set, Name: g.Setting + "=" + g.Value,
+			Detail: "state it with the annotation statefulsim/" + g.Setting})
+	}
 	for _, d := range databases {
 		l = append(l, unreadFields(d)...)
 	}

@@ -27,6 +27,8 @@ func (e Entry) What() string {
 		return name + " (which kubectl apply refuses)"
 	case UnpulledImage:
 		return "imagePullPolicy: Never in " + name
+	case GuessedSetting:
+		return e.Object.String() + " with a value other than the assumed " + name
 	case OpenSessions:
 		return "open sessions of " + name
 	case UnreadSettings:
@@ -124,6 +126,9 @@ func (l List) OfPods() List { return l.AtLeast(Caveat).Without(OpenSessions) }
 
 // BesideFindings leaves out the entries that only limit the statement that nothing is stuck.
 func (l List) BesideFindings() List { return l.Without(DataOutsideSet) }
+
+// AgainstFindings returns the entries because of which the real database may not have a problem that a run shows.
+func (l List) AgainstFindings() List { return l.With(ModelGap, OperatorGap, GuessedSetting) }
 
 // Qualify limits a statement such as "nothing is stuck" to what was simulated.
 func (l List) Qualify(statement string) string {

@@ -75,7 +75,7 @@ func (t *teller) outcomeOf(facts []fact, figures []Figure) Outcome {
 	}
 	o.Headline = strings.Join(o.Sentences, " ")
 	o.Shown, o.Aside = t.verdict(o.Tone)
-	if o.Shown == Pass && len(o.NotSimulated)+len(o.LeftOut) > 0 {
+	if (o.Shown == Pass || o.Shown == Reproduced) && len(o.NotSimulated)+len(o.LeftOut) > 0 {
 		o.Aside += ", but not everything was simulated"
 	}
 	if o.Word = o.Shown; o.Word == Unchecked {

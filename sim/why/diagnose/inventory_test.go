@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"statefulsim/scenarios"
+	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/why/diagnose"
 )
@@ -35,4 +36,19 @@ manifests:
 	}
 	_, err = diagnose.Look(rec, rec.Virtual, []string{"attic"}, true)
 	assert.ErrorContains(t, err, "Archive attic is not simulated")
+}
+
+func TestDoubtsComeBeforeFindings(t *testing.T) {
+	const crash = "runs: {db: {process: sentinel, addresses: dns}}\nsteps: [{at: 2m, crash: the node of db-0}"
+	const redis = `image: "redis:7.4"}, {name: sentinel, image: "redis:7.4"`
+	text := answer(t, play(t, database(3, redis, crash+`, {at: 2m, dns: {answer: timeout, names: "db-0.*"}}]`), 1))
+	assert.Regexp(t, `(?s)^Not simulated: .*may not have the problems below.*fix:`, text)
+	assert.NotContains(t, text, "note: Not simulated")
+
+	rec := play(t, database(1, "image: db", "runs: {db: single}\nsteps: [{at: 2m, crash: the node of db-0}]"), 1)
+	assert.NotContains(t, answer(t, rec), "may not have the problems")
+	rec.Scenario.Guesses = []lang.Guess{{Namespace: "default", Set: "db", Setting: "copies", Value: "1"}}
+	const guessed = "Not simulated: StatefulSet db with a value other than the assumed copies=1"
+	assert.Regexp(t, "^"+guessed, answer(t, rec))
+	assert.Contains(t, told(t, rec), guessed)
 }

@@ -3,12 +3,14 @@ package diagnose
 import (
 	"fmt"
 	"io"
+	"slices"
 
 	"statefulsim/controller/words"
 	"statefulsim/sim/why"
 )
 
-// Write writes the answer as text, in lines of at most so many columns. Notes follow the findings. If nothing is stuck, the notes are the answer and come first.
+// Write writes the answer as text, in lines of at most so many columns. Notes follow the findings,
+// unless they put the findings in doubt. If nothing is stuck, the notes are the answer and come first.
 func (a *Answer) Write(out io.Writer, width int) error {
 	var notes []string
 	a.finder.Bugs.Do("the notes", func() { notes = a.Notes() })
@@ -30,6 +32,13 @@ func (a *Answer) write(out io.Writer, width int, fine string, notes []string) er
 		}
 		_, err := fmt.Fprintln(out, fine)
 		return err
+	}
+	if doubts := a.doubts.Until(a.At).AgainstFindings().Sentences(); len(doubts) > 0 && !a.dump {
+		notes = slices.DeleteFunc(notes, func(note string) bool { return slices.Contains(doubts, note) })
+		const caution = "The real database may not have the problems below. Check its state before you apply a fix."
+		if err := paragraphs(out, width, append(doubts, caution)...); err != nil {
+			return err
+		}
 	}
 	if a.Earlier != "" {
 		if err := paragraphs(out, width, a.Earlier); err != nil {
