@@ -180,7 +180,7 @@ func (b *baseScenario) takeSets(first string) error {
 func (b *baseScenario) scenario(r *run) (*scenarios.Scenario, error) {
 	s, err := scenarios.Parse(b.file, []byte(b.inhabited()+r.clusters), b.used)
 	if err == nil {
-		s.Clients, err = b.clientsIn(s, max(r.at-calm, 0)) // until then nothing happens that a client could notice
+		s.Clients, err = b.clientsIn(s, max(r.at+r.early-calm, 0)) // until then nothing happens that a client could notice
 	}
 	if err == nil {
 		s.Steps, err = flatten(r.steps, r.files)

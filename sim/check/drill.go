@@ -54,6 +54,7 @@ type run struct {
 
 	order     string                   // of events, if the steps force one, as a clause
 	latencies map[string]time.Duration // by hop: those that this order needs
+	early     time.Duration            // how far this order has moved the drill forward; the clients start as usual
 }
 
 // nodes are the names of the nodes that a run hits, if its drill is one that hits nodes.

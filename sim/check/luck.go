@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"statefulsim/sim"
+	"statefulsim/sim/internal/measure"
 )
 
 // This file keeps luck out of verdicts. One run is one way in which a failure can go. Where the way matters, the run is
@@ -80,8 +81,8 @@ func (b *Suite) outcomeWithOdds(ctx context.Context, r run) (Result, error) {
 	return result, nil
 }
 
-// worstCase is the search for the worst way in which one run can end. Nothing is worse than a loss of data that fails
-// the check, so a search that stops there reports the same run as one that goes on to count.
+// worstCase is the search for the worst way in which one run can end. The greatest possible loss of data settles it,
+// so a search that stops there reports the same run as one that goes on to count.
 type worstCase struct {
 	world  *Suite
 	counts bool
@@ -93,12 +94,13 @@ type worstCase struct {
 
 // ending is what repetitions have to agree on. Their figures always differ.
 type ending struct {
-	verdict      string
-	fails, loses bool
+	verdict string
+	fails   bool
+	loss    measure.Extent
 }
 
 func (w *worstCase) endingOf(r *Result) ending {
-	return ending{verdict: r.Verdict, fails: w.judged(r).fails(), loses: r.loses()}
+	return ending{verdict: r.Verdict, fails: w.judged(r).fails(), loss: r.outcome().Loss.Extent}
 }
 
 // judged returns a result as the report will count it, so that what is accepted by design hides no failure.
@@ -132,9 +134,20 @@ func (w *worstCase) find(ctx context.Context, r run) error {
 	case w.odds() != nil || w.world.isCloseCall(first):
 		return w.trySeeds(ctx, &r, manySeeds)
 	case first.result.Exposed != "":
+		if unlucky, err := w.tryBeforeSync(ctx, first); err != nil || unlucky.result.loses() {
+			return err
+		}
 		return w.trySeeds(ctx, &r, fewSeeds)
 	}
 	return nil
+}
+
+// tryBeforeSync repeats a run whose writes were synced by luck. It returns any other run as it is.
+func (w *worstCase) tryBeforeSync(ctx context.Context, p *played) (*played, error) {
+	if r, ok := p.beforeSync(); ok {
+		return w.try(ctx, r)
+	}
+	return p, nil
 }
 
 // trySeeds is for the races that no order of steps can force, such as those within a protocol.
@@ -156,9 +169,26 @@ func (w *worstCase) trySeeds(ctx context.Context, r *run, most int) error {
 }
 
 // tryPlacements lets the scheduler draw again, and repeats the run for each new way of crowding the members. One run
-// stands for all such placements, unless it was lucky to lose nothing.
+// stands for all such placements, unless it was lucky to lose nothing even just after a write.
 func (w *worstCase) tryPlacements(ctx context.Context, first *played) error {
-	results := map[crowding][]Result{first.crowding(): {first.result}}
+	results := map[crowding][]Result{}
+	finish := func(p *played) error {
+		unlucky, err := w.tryBeforeSync(ctx, p)
+		if err != nil {
+			return err
+		}
+		if unlucky != p { // a placement counts once, with its worse ending
+			if worse(w.judged(&unlucky.result), w.judged(&p.result)) {
+				p = unlucky
+			}
+			w.endings = append(w.endings[:len(w.endings)-2], w.endingOf(&p.result))
+		}
+		results[p.crowding()] = append(results[p.crowding()], p.result)
+		return nil
+	}
+	if err := finish(first); err != nil {
+		return err
+	}
 	for n := 1; n <= manySeeds && !w.done(); n++ {
 		runs, err := w.world.withOtherSeed(ctx, first.drill, n)
 		if err != nil {
@@ -177,7 +207,9 @@ func (w *worstCase) tryPlacements(ctx context.Context, first *played) error {
 		if err != nil {
 			return err
 		}
-		results[crowded.crowding()] = append(alike, again.result)
+		if err := finish(again); err != nil {
+			return err
+		}
 	}
 	if len(results) > 1 {
 		w.decidedBy = byPlacement
@@ -185,38 +217,58 @@ func (w *worstCase) tryPlacements(ctx context.Context, first *played) error {
 	return nil
 }
 
-// try makes one repetition, and keeps it if it is the worst so far.
+// try makes one repetition.
 func (w *worstCase) try(ctx context.Context, r run) (*played, error) {
-	if hitsPlace := r.pods != nil || r.pair != nil; hitsPlace && r.in != w.world { // other pods run there
-		r.target += fmt.Sprintf(" with seed %d", r.in.seed)
-	}
 	rec, result, err := r.in.playOnce(ctx, r)
+	if err == nil && r.early > 0 && rec.Stopped { // only a run that reaches its end counts the lost writes
+		r.until = rec.Virtual + measure.Quiet
+		rec, result, err = r.in.playAndMeasure(ctx, r)
+	}
 	if err != nil {
 		return nil, err
 	}
-	p, end := played{r, rec, result}, w.endingOf(&result)
-	isWorse := end != w.endingOf(&w.worst.result) && worse(w.judged(&result), w.judged(&w.worst.result))
-	if w.endings == nil || isWorse && !w.hasFoundLoss() {
-		w.worst = p
-	}
-	w.endings = append(w.endings, end)
+	p := played{r, rec, result}
+	w.add(p)
 	return &p, nil
 }
 
-func (w *worstCase) hasFoundLoss() bool {
-	end := w.endingOf(&w.worst.result)
-	return end.fails && end.loses
+// add counts a repetition, and keeps it if it is the worst so far.
+func (w *worstCase) add(p played) {
+	end := w.endingOf(&p.result)
+	isWorse := end != w.endingOf(&w.worst.result) && worse(w.judged(&p.result), w.judged(&w.worst.result))
+	if w.endings == nil || isWorse && !w.isSettled() {
+		w.worst = p
+	}
+	w.endings = append(w.endings, end)
 }
 
-func (w *worstCase) done() bool { return !w.counts && w.hasFoundLoss() }
+// isSettled reports whether the worst run fails the check, and no repetition can lose data to a greater extent.
+func (w *worstCase) isSettled() bool {
+	end := w.endingOf(&w.worst.result)
+	return end.fails && end.loss >= w.world.greatestLoss()
+}
+
+// greatestLoss returns how much a drill can lose. A database loses all its data only if a pod can come back empty.
+func (b *Suite) greatestLoss() measure.Extent {
+	mayStartEmpty := func(t target) bool {
+		return t.set.Stores() && (!b.base.Outlives(t.set) || b.base.PerNode(t.set))
+	}
+	if slices.ContainsFunc(eachSet(b), mayStartEmpty) {
+		return measure.AllData
+	}
+	return measure.SomeWrites
+}
+
+func (w *worstCase) done() bool { return !w.counts && w.isSettled() }
 
 // odds returns nil if all repetitions have ended alike.
 func (w *worstCase) odds() *Odds {
 	o := &Odds{DecidedBy: w.decidedBy, Tried: len(w.endings), Order: w.worst.order, Seed: w.worst.in.seed}
 	worst := w.endingOf(&w.worst.result)
 	for _, end := range w.endings {
+		losesLess := worst.loss == measure.AllData && end.loss < worst.loss
 		switch {
-		case end.verdict == worst.verdict && end.fails == worst.fails:
+		case end.verdict == worst.verdict && end.fails == worst.fails && !losesLess:
 			o.Occurred++
 		case end.fails:
 			o.FailedOtherwise++
@@ -240,10 +292,17 @@ func (b *Suite) withOtherSeed(ctx context.Context, d *Drill, n int) ([]run, erro
 		}
 		b.reseeded = append(b.reseeded, other)
 	}
-	if other := b.reseeded[n-1]; other.starts() {
-		return d.runs(other), nil
+	other := b.reseeded[n-1]
+	if !other.starts() {
+		return nil, nil
 	}
-	return nil, nil
+	runs := d.runs(other)
+	for i := range runs {
+		if hitsPlace := runs[i].pods != nil || runs[i].pair != nil; hitsPlace { // other pods run there
+			runs[i].target += fmt.Sprintf(" with seed %d", other.seed)
+		}
+	}
+	return runs, nil
 }
 
 // hitsSameAs reports whether the run of another world hits the same pods, wherever they run there.

@@ -88,12 +88,53 @@ func TestRacesEndAlikeWithEachSeed(t *testing.T) {
 func TestABadPlacementIsFound(t *testing.T) {
 	heavy.Test(t)
 	b, worst := worstOfDrill(t, libraryManifest(t, "redis-cluster.yaml"), "zone-outage", 2)
-	require.NotEqual(t, Yes, worst.Verdict)
+	require.Equal(t, Lost, worst.Verdict)
 	require.Contains(t, worst.Target, fmt.Sprint("with seed ", worst.Odds.Seed))
 	require.Equal(t, byPlacement, worst.Odds.DecidedBy)
 	replay, err := b.Replay(t.Context(), worst.Drill, worst.Target)
 	require.NoError(t, err)
 	require.Equal(t, worst.Odds.Seed, replay.Seed)
+	s, err := scenarios.Parse("replay.yaml", []byte(replay.Text), nil)
+	require.NoError(t, err)
+	rec, err := sim.Run(t.Context(), s, sim.Options{Seed: replay.Seed})
+	require.NoError(t, err)
+	require.Equal(t, worst.Lost, measure.LostWrites(rec))
+}
+
+func TestAPowerFailureJustAfterAWriteLosesIt(t *testing.T) {
+	files := fstest.MapFS{"m.yaml": {Data: []byte(libraryManifest(t, "redis-cluster.yaml"))}}
+	for zoneHas, seed := range map[string]uint64{"a whole shard": 102, "most primaries": 302} {
+		b, err := New(t.Context(), files, ".", []string{"m.yaml"}, Options{Seed: seed, Drills: []string{"zone-outage"}})
+		require.NoError(t, err)
+		search := worstCase{world: b}
+		lucky, err := search.try(t.Context(), mostCrowded(b.runs))
+		require.NoError(t, err)
+		require.NotEmpty(t, lucky.result.Exposed, zoneHas)
+		unlucky, err := search.tryBeforeSync(t.Context(), lucky)
+		require.NoError(t, err)
+		require.Equal(t, Lost, unlucky.result.Verdict, zoneHas)
+		require.Contains(t, unlucky.result.Accepted, "by design", zoneHas)
+	}
+}
+
+func TestALostWriteHidesNoLossOfAllData(t *testing.T) {
+	onPVCs := libraryManifest(t, "redis-cluster.yaml")
+	pods, _, _ := strings.Cut(onPVCs, "  volumeClaimTemplates:")
+	oneWrite := played{result: Result{Verdict: Lost, Lost: 1, Services: []Service{{Name: "redis", Lost: 1}}}}
+
+	search := worstCase{world: &Suite{base: baseOf(t, onPVCs)}}
+	search.add(oneWrite)
+	require.True(t, search.done(), "no pod can come back empty")
+
+	search = worstCase{world: &Suite{base: baseOf(t, pods+"      volumes: [{name: data, emptyDir: {}}]\n")}}
+	search.add(oneWrite)
+	require.False(t, search.done())
+	allData := oneWrite
+	allData.in, allData.result.Cause.NoneLeft = search.world, true
+	search.add(allData)
+	require.True(t, search.worst.result.emptied())
+	require.True(t, search.done())
+	require.Equal(t, "it happened in 1 of 2 runs; 1 more failed in another way", search.odds().clause().Why)
 }
 
 // With these seeds, the client still misses a shard when all pods are healthy.
@@ -115,7 +156,7 @@ func TestAQuorumThatRecoversIsNotRepeated(t *testing.T) {
 func TestOddsCountOtherFailuresApart(t *testing.T) {
 	b, _ := worstOfDrill(t, fmt.Sprintf(asynchronousPair, "db"), "dns", 1)
 	search := worstCase{world: b, worst: played{run: b.runs[0], result: Result{Verdict: Lost}}, endings: []ending{
-		{verdict: No, fails: true}, {verdict: Lost, fails: true, loses: true}, {verdict: Yes},
+		{verdict: No, fails: true}, {verdict: Lost, fails: true, loss: measure.SomeWrites}, {verdict: Yes},
 	}}
 	require.Equal(t, "it happened in 1 of 3 runs; 1 more failed in another way", search.odds().clause().Why)
 }

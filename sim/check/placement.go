@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"statefulsim/controller/words"
-	"statefulsim/scenarios/lang"
 	"statefulsim/sim"
 	"statefulsim/sim/check/rules"
 	"statefulsim/sim/check/software"
@@ -96,7 +95,7 @@ func (b *Suite) heedLuck(r *run, result *Result, rec *sim.Recording) {
 			result.note(detained(rec, r.at)...)
 		}
 		l.explainOutage(r, result)
-		if lag := b.exposed(r, l); lag != nil && result.Survived() {
+		if shards, lag := b.exposed(r, l); len(shards) > 0 && result.Survived() {
 			result.Exposed = lag.Says
 		}
 	}
@@ -202,29 +201,4 @@ func (b *Suite) keptApart(l *layout, pods []string, d domain) bool {
 			return spreads(c.TopologyKey) && c.WhenUnsatisfiable == corev1.DoNotSchedule
 		})
 	})
-}
-
-// exposed returns the lag of a database if a run cuts the power of all copies that a write waits for. Whether they had synced it is chance.
-func (b *Suite) exposed(r *run, l *layout) *software.Lag {
-	var gone []string
-	switch r.drill.ID {
-	case "node-power", twoNodes.ID:
-		gone = l.in(nodes, r.nodes()...)
-	case "zone-outage":
-		gone = l.in(zones, r.what)
-	case "blackout":
-		gone = l.pods()
-	}
-	program, _ := b.base.Recognised(l.head)
-	if gone == nil || program == nil || b.base.SyncsEachWrite(l.head) || b.base.Caches(l.head) {
-		return nil
-	}
-	process := rules.ProcessOf(l.head.Runs)
-	majority := lang.Settings[lang.Partitions](&process).Acknowledges == lang.AckMajority
-	for i := range l.parts {
-		if n := left(l.parts[i].Copies, gone); n == 0 || majority && n < l.parts[i].Needs {
-			return program.Lag
-		}
-	}
-	return nil
 }
