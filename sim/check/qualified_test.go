@@ -35,6 +35,14 @@ func TestArbiterHasNothingToLose(t *testing.T) {
 	}
 }
 
+func TestNoUnqualifiedSurvivalAfterAFailedStart(t *testing.T) {
+	const misnamed = `image: "mongo:7", args: [--replSet, shop], lifecycle: {postStart: {exec: {command: [mongosh,
+          --eval, "rs.initiate({_id: 'store', members: [{_id: 0, host: 'db-0.db'}]})"]}}}`
+	c := cardWith(t, kept("1", misnamed), Options{Drills: []string{"kill"}})
+	require.True(t, c.Results[0].fails(), c.Verdict)
+	assert.Contains(t, c.headline(), "if it starts")
+}
+
 func TestPitfallThatMayStopTheServerIsAsked(t *testing.T) {
 	manifest := kept("1", `image: "postgres:16", env: [{name: POSTGRES_PASSWORD, value: x}]`, "mountPath: /data", "mountPath: /var/lib/postgresql/data")
 	o := Options{Drills: []string{"kill"}}

@@ -106,7 +106,8 @@ func (c *Card) survival() string {
 		parts[0] = fmt.Sprintf("%s: the pods get through %d of %d failures", c.gist.subject, survived+podsOnly, len(rows))
 		unknown -= podsOnly
 	}
-	if slices.ContainsFunc(c.Advice, func(a Advice) bool { return a.stops() }) && !c.partly {
+	mayNotStart := !c.partly && slices.ContainsFunc(c.Advice, func(a Advice) bool { return a.stops() })
+	if onlySetFailed := c.partly && !c.several; mayNotStart || onlySetFailed {
 		parts[0] += map[bool]string{false: " if it starts", true: " if they start"}[c.gist.plural]
 	}
 	if n := len(attended); n > 2 {
