@@ -48,7 +48,7 @@ type Card struct {
 	guesses map[string][]string // as in baseScenario
 	gist    gist                // of the experiments
 	idle    bool                // no set has any pods
-	partly  bool                // some sets do not start, and others do
+	partly  bool                // the drills ran, although some StatefulSet fails its start
 
 	unled string // why no other pod becomes the primary of a set, and what it takes; "" is nothing that is known
 

@@ -41,6 +41,10 @@ func TestNoUnqualifiedSurvivalAfterAFailedStart(t *testing.T) {
 	c := cardWith(t, kept("1", misnamed), Options{Drills: []string{"kill"}})
 	require.True(t, c.Results[0].fails(), c.Verdict)
 	assert.Contains(t, c.headline(), "if it starts")
+
+	other := strings.ReplaceAll(kept("1", `image: "redis:7"`), "db", "cache")
+	c = cardWith(t, kept("1", misnamed)+"\n---\n"+other, Options{Drills: []string{"kill"}})
+	assert.Contains(t, c.headline(), "not all of them start")
 }
 
 func TestPitfallThatMayStopTheServerIsAsked(t *testing.T) {

@@ -110,6 +110,9 @@ func (c *Card) survival() string {
 	if onlySetFailed := c.partly && !c.several; mayNotStart || onlySetFailed {
 		parts[0] += map[bool]string{false: " if it starts", true: " if they start"}[c.gist.plural]
 	}
+	if c.partly && c.several {
+		parts = append(parts, "not all of them start")
+	}
 	if n := len(attended); n > 2 {
 		parts = append(parts, fmt.Sprintf("%d need someone to step in", n))
 	} else if n > 0 { // there may be no room for their findings

@@ -58,7 +58,7 @@ type Suite struct {
 	seed        uint64
 	began       time.Duration // when the drills begin: all has been well for a while
 	baseline    Result
-	partly      bool             // some sets do not start, and the drills are about the others
+	partly      bool             // the drills run, although some StatefulSet fails its start
 	places      map[string]place // where the pods run before anything happens, by namespace and name
 	layouts     []layout         // where each database in parts has its copies then
 	runs        []run
