@@ -54,7 +54,7 @@ func unready(s *Snapshot, snap *snapshotv1.VolumeSnapshot, f *Finding) bool {
 		f.Rule = "The snapshot " + snap.Name + " is not ready. Its controller fails on every retry."
 		f.Cure = []Cure{stuck.Manual("fix the cause that the snapshot's status reports")}
 		if deleted := sourceDeletion(s, snap); deleted != nil {
-			f.Rule += " Its PVC was deleted at " + s.Instant(deleted.At) + ", before the snapshot was taken."
+			f.Rule += " Its PVC was deleted at " + s.Instant(deleted.At) + ", before the snapshot could be taken."
 			f.From, f.Accused = append(f.From, deleted.Seq), deleted.Seq
 		}
 	}
@@ -66,15 +66,16 @@ func unready(s *Snapshot, snap *snapshotv1.VolumeSnapshot, f *Finding) bool {
 	return true
 }
 
-// sourceDeletion returns the deletion of the PVC of a snapshot that was never taken. It returns nil if a usable PVC has
-// that name.
+// sourceDeletion returns the deletion of the PVC of a snapshot that was never taken. It returns nil if a PVC of that
+// name is usable, or has been there since before the snapshot.
 func sourceDeletion(s *Snapshot, snap *snapshotv1.VolumeSnapshot) *record.Event {
 	name := snap.Spec.Source.PersistentVolumeClaimName
 	if name == nil || snap.Status.BoundVolumeSnapshotContentName != nil {
 		return nil
 	}
 	pvc, exists := store.Get[*corev1.PersistentVolumeClaim](s.View, snap.Namespace, *name)
-	if exists && pvc.DeletionTimestamp == nil && pvc.Status.Phase == corev1.ClaimBound {
+	stays := exists && pvc.DeletionTimestamp == nil
+	if stays && (pvc.Status.Phase == corev1.ClaimBound || !snap.CreationTimestamp.Before(&pvc.CreationTimestamp)) {
 		return nil
 	}
 	return s.LastAbout("PersistentVolumeClaim", trace.Name(snap.Namespace, *name), trace.VerbDelete, "")
