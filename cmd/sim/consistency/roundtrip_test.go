@@ -1,7 +1,6 @@
 package consistency
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -139,7 +138,8 @@ func (e ending) loses(stated string) bool {
 }
 
 func (e ending) isBetterThan(other ending) bool {
-	return cmp.Or(cmp.Compare(e.worst().rank(), other.worst().rank()), cmp.Compare(e.outage(), other.outage())) < 0
+	rank, otherRank := e.worst().rank(), other.worst().rank()
+	return rank < otherRank || rank == otherRank && tolerated(e.outage()) < other.outage()
 }
 
 var warnsOfLoss = regexp.MustCompile(`loses|are lost|starts empty|DANGER`)
